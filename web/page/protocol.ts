@@ -220,6 +220,7 @@ export type Deed =
 
 export type Desk = {
   absent: string[];
+  answers: RoomAnswers | null;
   code: string;
   counts: Remark[];
   groups: DeskGroup[];
@@ -680,6 +681,23 @@ export type Review = {
   cards: DueCard[];
   start: Button | null;
   summary: string;
+};
+
+export type RoomAnswers = {
+  counts: Remark[];
+  groups: RoomGroup[];
+  title: string;
+};
+
+export type RoomGroup = {
+  heading: Remark;
+  seats: RoomSeat[];
+};
+
+export type RoomSeat = {
+  cost: string;
+  name: string;
+  seat: number;
 };
 
 export type Row = {

@@ -75,12 +75,13 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   await picture(teacher, "class-looking");
   await click(teacher, "Back to the list");
   await sees(teacher, "Programme");
-  const sendFault = async (row) => {
+  const sendFault = async (name) => {
     await press(teacher, "x");
-    await teacher.locator("dialog .rows button").nth(row).click();
+    await click(teacher.getByRole("dialog"), name);
     await teacher.getByRole("dialog").waitFor({ state: "detached" });
   };
-  await Promise.all([allSee("did this to your cluster"), sendFault(1).then(() => sendFault(2))]);
+  await Promise.all([allSee("did this to your cluster"), sendFault("power off node-1").then(() => sendFault("power on node-1"))]);
+  await sees(teacher, new RegExp(`Sent: power on node-1\\s*Repaired: ${SEATS}`));
   await press(teacher, "m");
   await teacher.getByRole("textbox", { name: "Write a message" }).fill("Ask for <b>less</b>");
   await press(teacher, "Enter");
@@ -154,9 +155,9 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
 
   await click(teacher, "Send a failure");
   await teacher.getByRole("dialog").getByRole("searchbox").fill("137");
-  await teacher.getByRole("button", { name: "Undo the last failure" }).waitFor({ state: "detached" });
+  await teacher.getByRole("button", { name: "Repair the last failure" }).waitFor({ state: "detached" });
   await sees(teacher, /OOMKilled|memory/);
-  for (const [typed, best] of [["node", "A node loses power"], ["pendng", "A Pod stays Pending"], ["undo", "Undo the last"]]) {
+  for (const [typed, best] of [["node", "A node loses power"], ["pendng", "A Pod stays Pending"], ["repair", "Repair the last"], ["node-1", "power off node-1"]]) {
     await teacher.getByRole("dialog").getByRole("searchbox").fill(typed);
     await teacher.locator("dialog .rows button").first().getByText(best).waitFor();
   }
@@ -263,6 +264,49 @@ test("a demonstration has a wide shell, names a seat's own Pod, and outlasts a r
   await click(teacher, "Start anew: The lab");
   await teacher.locator("#story input").waitFor();
   assert.doesNotMatch(await teacher.locator(".shell").innerText(), /tickets/);
+});
+
+test("300 seats answer a failure in a summary that unfolds, and the projector counts who survives", async (t) => {
+  const printed = await startServer(t, "--seats=300", "harden");
+  const teacher = await newPage(t);
+  await teacher.setViewportSize({ width: 1280, height: 720 });
+  await teacher.goto(printed("Teacher"));
+  const post = async (path, secret, data) =>
+    (await teacher.request.post(`${printed("Address")}api/${path}`, { headers: { Authorization: `Bearer ${secret}` }, data })).json();
+  const join = (_, number) => post("join", "", { code: printed("Code"), name: `<i>No. ${number}</i>`, nonce: String(number).padStart(16, "0") });
+  const seats = await Promise.all(Array.from({ length: 300 }, join));
+  await sees(teacher, "Seats: 300");
+
+  await click(teacher, "Send a failure");
+  await teacher.getByRole("dialog").getByRole("searchbox").fill("node");
+  await picture(teacher, "class-failures");
+  await click(teacher.getByRole("dialog"), "A node loses power");
+  await sees(teacher, "No answer: 300");
+
+  const answer = async ({ secret }, number) => {
+    const cost = { requestsLost: [null, 0, number][number % 3], secondsWithoutPod: 0, secondsWithoutChanges: 0, hasLostData: false, recovery: { afterSeconds: 47 } };
+    const effect = number < 150 ? { happened: cost } : { impossible: { lacks: "second-node" } };
+    const survived = [1, 2, 3, 4, 5, 6].filter((part) => number % part === 0);
+    const standing = { step: 0, obstacle: "goal", command: "check", answer: { ticket: { intervention: 1 }, effect }, survived };
+    const upload = { number: 0, splice: { base: 0, keep: 0, text: "", clock: "" }, status: {} };
+    await post("seat", secret, { client: 1, since: 0, action: "claim" });
+    await post("seat", secret, { client: 1, since: 0, action: { upload }, standing });
+  };
+  await Promise.all(seats.slice(0, 180).map(answer));
+  await sees(teacher, /Happened: 150\s*Harmed: 50\s*Not measured: 50\s*Could not: 30\s*No answer: 120/);
+  assert.ok((await teacher.locator(".room-answers").boundingBox()).height < 80);
+
+  await teacher.getByText("Sent: A node loses power").click();
+  await teacher.getByText("This failure needs a second worker node").waitFor();
+  await teacher.getByText("and did harm").click();
+  assert.match(await teacher.locator(".room-answers li").first().innerText(), /<i>No. 149<\/i>\s+requests lost: 149/);
+  await assertAccessible(teacher);
+  await picture(teacher, "class-answers");
+
+  await teacher.goto(printed("Projector"));
+  await sees(teacher, /Seats that survive.*180.*90.*60.*45.*36.*30\s*Have checked 180 \/ 300/);
+  assert.doesNotMatch(await teacher.locator("body").innerText(), /No\. \d/);
+  await picture(teacher, "class-survivors");
 });
 
 test("the projector waits for a server that has stopped, and recovers", async (t) => {

@@ -11,6 +11,7 @@ use axum::body::{Body, HttpBody, to_bytes};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use podlab_classroom::answers;
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::blackboard::{self, Post};
 use podlab_classroom::class::Class;
@@ -428,6 +429,7 @@ impl Server {
             course::stamp(&mut stamp, &class, Reader::Trainer);
             sitting::stamp_for_teacher(&mut stamp, &class, request.since);
             standing::stamp_for_teacher(&mut stamp, &class, request.since);
+            answers::stamp_for_teacher(&mut stamp, &class, request.since);
             blackboard::stamp(&mut stamp, &class, request.since, now());
             if request.since == 0 {
                 links::pages(&self.settings).stamp(&mut stamp);

@@ -387,6 +387,8 @@ pub enum ClassCommand {
     TogglePause,
     WriteMessage,
     ChooseFault,
+    /// List what has come of the last one at each seat.
+    ShowAnswers,
     ChooseLesson,
     /// Choose the step to which those who are behind are brought.
     CatchUp,

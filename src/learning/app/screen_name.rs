@@ -45,6 +45,8 @@ pub enum ScreenName {
     Confirm,
     Namespaces,
     Menu,
+    /// In `menu`: one that is narrowed by typing.
+    SearchMenu,
     Consent,
     Prompt,
     Command,
@@ -55,7 +57,7 @@ pub enum ScreenName {
 }
 
 impl ScreenName {
-    pub const ALL: [Self; 45] = [
+    pub const ALL: [Self; 46] = [
         Self::Home,
         Self::Roster,
         Self::Lesson,
@@ -95,6 +97,7 @@ impl ScreenName {
         Self::Confirm,
         Self::Namespaces,
         Self::Menu,
+        Self::SearchMenu,
         Self::Consent,
         Self::Prompt,
         Self::Command,
@@ -112,7 +115,7 @@ impl ScreenName {
     /// Whether it is a box with a list, from which one entry is chosen.
     #[must_use]
     pub fn is_menu(self) -> bool {
-        matches!(self, Self::Menu | Self::Consent)
+        matches!(self, Self::Menu | Self::SearchMenu | Self::Consent)
     }
 
     /// Whether letters are text here and not commands.
@@ -127,6 +130,7 @@ impl ScreenName {
                 | Self::Editor
                 | Self::Fault
                 | Self::Failures
+                | Self::SearchMenu
         )
     }
 }

@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use podlab_session::attempt::scenario_hash;
 
+use super::answers::Subject;
 use super::blackboard::Post;
 use super::class::{Class, Seat};
 use super::event::{LogVersion, no_such_attempt, no_such_seat};
 use super::handout::ClassLesson;
 use super::programme::no_such_lesson;
 use super::protocol::{
-    AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
+    AttemptId, ClientId, Instruction, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload,
 };
 use super::roster::name_is_taken;
 
@@ -218,17 +219,7 @@ impl Class {
                     _ => {}
                 }
 
-                let mut seats = seats.unwrap_or_else(|| self.seats.keys().copied().collect());
-                if let Order::Lesson(lesson) = order
-                    && log >= LogVersion::V4
-                    && !self.starts_over(lesson, &seats)
-                {
-                    // Only the seats that have nothing to resume begin a new attempt.
-                    seats.retain(|id| !self.resume(now, *id, lesson));
-                }
-                for id in seats {
-                    self.order(now, client, id, &order);
-                }
+                self.order_seats(log, now, client, seats, &order);
             }
             TeacherAction::Watch(watched) => {
                 let before = std::mem::replace(&mut teacher.watched, watched);
@@ -249,6 +240,32 @@ impl Class {
             }
         }
         Ok(())
+    }
+
+    fn order_seats(
+        &mut self,
+        log: LogVersion,
+        now: u64,
+        client: ClientId,
+        seats: Option<Vec<SeatId>>,
+        order: &Order,
+    ) {
+        let mut seats = seats.unwrap_or_else(|| self.seats.keys().copied().collect());
+        if let Order::Lesson(lesson) = *order
+            && log >= LogVersion::V4
+            && !self.starts_over(lesson, &seats)
+        {
+            // Only the seats that have nothing to resume begin a new attempt.
+            seats.retain(|id| !self.resume(now, *id, lesson));
+        }
+        for id in seats {
+            self.order(now, client, id, order);
+            if let Order::Instruct(Instruction::Fault(fault)) = order
+                && log >= LogVersion::V5
+            {
+                self.note_dispatch(id, Subject::Fault(fault.clone()));
+            }
+        }
     }
 
     fn order(&mut self, now: u64, teacher: ClientId, id: SeatId, order: &Order) {

@@ -39,7 +39,7 @@ pub struct AttemptCopy {
     remote: Transcript,
     /// What this client has, including inputs that are not uploaded yet.
     local: Transcript,
-    status: Status,
+    pub(super) status: Status,
     #[serde(skip)]
     phase: Phase,
     #[serde(skip)]
@@ -183,6 +183,8 @@ impl AttemptCopy {
             .count();
         self.status.instructions_done = self.status.instructions_done.min(kept);
         self.failures.foreign_revision = self.failures.foreign_revision.min(self.remote.revision);
+        // Its ticket may be given to another order.
+        self.failures.answer = None;
     }
 
     /// Drops the local transcript in favour of what another client has written.
@@ -380,6 +382,7 @@ impl AttemptCopy {
         }
 
         self.phase = Phase::Playing { recorder: Box::default(), joined_bytes: 0 };
+        self.failures.answered_at = None;
         if let Some(trial) = &mut self.trial {
             trial.stop();
         }

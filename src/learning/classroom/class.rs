@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_session::attempt::{ClassRecord, Header, Summary, of_class_exam};
 
+use super::answers::Dispatch;
 use super::arrangements::Arrangements;
 use super::blackboard::Blackboard;
 use super::failures::SentDeed;
@@ -140,6 +141,9 @@ pub struct SeatAttempt {
     pub(super) failures: Vec<SentDeed>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) standing: Option<Standing>,
+    /// The last failure, fault or repair that was meant for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) dispatch: Option<Dispatch>,
     /// When the seat last finished a step, moved later by the pauses since then.
     pub(super) progress_at: u64,
     #[serde(default)]

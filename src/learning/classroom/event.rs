@@ -185,7 +185,7 @@ impl Event {
             }
             Self::Release(exam) => class.release(exam)?,
             Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
-            Self::Failure(teacher, order) => class.send_failure(now, teacher, order)?,
+            Self::Failure(teacher, order) => class.send_failure(log, now, teacher, order)?,
             Self::Merge(merge) => class.merge(now, merge)?,
             Self::Post(post) => class.post(now, post),
             Self::ExtendTo(ends_at) => class.extend(now, ends_at)?,

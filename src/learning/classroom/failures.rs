@@ -3,10 +3,13 @@
 
 use serde::{Deserialize, Serialize};
 
+use podlab_engine::SimTime;
 use podlab_scenario::catch_up::CatchUp;
 
+use super::answers::{Answer, Subject};
 use super::attempt_copy::AttemptCopy;
 use super::class::Class;
+use super::event::LogVersion;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
 use super::recovery::Stamp;
 
@@ -16,7 +19,8 @@ use super::recovery::Stamp;
 pub enum Deed {
     /// Cause the failure with this name.
     Cause(String),
-    UndoLast,
+    #[serde(rename = "undoLast")]
+    RepairLast,
 }
 
 /// Both kinds share a queue, since a seat has to carry them out in the order of their sending.
@@ -51,7 +55,13 @@ pub(super) struct SentDeed {
 #[serde(rename_all = "camelCase")]
 pub(super) struct Inbox {
     sent: Vec<SentDeed>,
-    taken: usize,
+    pub taken: usize,
+    /// To the last failure, fault or repair.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<Answer>,
+    /// When that was carried out, if it was in the session that is played now.
+    #[serde(skip)]
+    pub answered_at: Option<SimTime>,
     /// Another device has written this revision, and so has done what was sent before it.
     pub foreign_revision: u64,
 }
@@ -88,6 +98,7 @@ pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: AttemptId) {
 impl Class {
     pub(super) fn send_failure(
         &mut self,
+        log: LogVersion,
         now: u64,
         by: ClientId,
         order: FailureOrder,
@@ -99,7 +110,8 @@ impl Class {
         teacher.last_failure = order.serial;
         self.check_open(now)?;
 
-        let mut seats = order.seats.unwrap_or_else(|| self.seats.keys().copied().collect());
+        let meant = order.seats.unwrap_or_else(|| self.seats.keys().copied().collect());
+        let mut seats = meant.clone();
         seats.retain(|id| {
             let lesson = self.seats.get(id).map(|seat| &self.lessons[seat.latest().lesson]);
             lesson.is_some_and(|it| it.scenario.spec().assessment.is_none())
@@ -120,6 +132,13 @@ impl Class {
             let attempt = attempts.last_mut().expect("a seat begins with an attempt");
             let revision = attempt.transcript.revision;
             attempt.failures.push(SentDeed { deed: order.deed.clone(), revision });
+        }
+        if let Intervention::Lab(deed) = order.deed
+            && log >= LogVersion::V5
+        {
+            for id in meant {
+                self.note_dispatch(id, Subject::Lab(deed.clone()));
+            }
         }
         Ok(())
     }

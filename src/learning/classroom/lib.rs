@@ -12,9 +12,10 @@
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
 //! [`roster`], [`guests`], [`failures`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`];
-//! for the room [`blackboard`], [`standing`].
+//! for the room [`blackboard`], [`standing`], [`answers`].
 
 mod actions;
+pub mod answers;
 pub mod arrangements;
 pub mod attempt_copy;
 pub mod blackboard;

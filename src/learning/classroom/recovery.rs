@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use podlab_engine::SortedMap;
 use podlab_session::attempt::{self, scenario_hash};
 
+use super::answers::Dispatch;
 use super::blackboard::Blackboard;
 use super::class::{Class, Seat};
 use super::countdown::ExamClock;
@@ -127,6 +128,9 @@ pub struct Stamp {
     /// For a teacher: of the seats in the view.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) standings: Vec<(SeatId, Standing)>,
+    /// The same.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) dispatches: Vec<(SeatId, Dispatch)>,
     /// For a teacher, with a whole view.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) pages: Option<Pages>,
@@ -232,6 +236,7 @@ impl Class {
             blackboard: None,
             timer_seconds: None,
             standings: Vec::new(),
+            dispatches: Vec::new(),
             pages: None,
             failures: Vec::new(),
             enrolled: None,

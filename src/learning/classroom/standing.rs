@@ -1,12 +1,14 @@
-//! Where a seat says that it stands: its step, what keeps it there, and its last command.
+//! Where a seat says that it stands: its step, what keeps it there, its last command, and how it has
+//! fared in failures.
 //!
 //! This goes with each upload, so that the teacher sees it for all seats without replaying any. It is
 //! the seat's own claim, and never used for a grade.
 
 use serde::{Deserialize, Serialize};
 
-use podlab_scenario::{Lesson, Unmet};
+use podlab_scenario::{Lesson, Unmet, board};
 
+use super::answers::Answer;
 use super::class::{Class, SeatAttempt};
 use super::event::{Event, no_such_attempt};
 use super::protocol::{AttemptId, Refusal, Request, SeatAction, SeatId};
@@ -23,6 +25,12 @@ pub struct Standing {
     pub obstacle: Obstacle,
     /// The beginning of it; empty before the first.
     pub command: String,
+    /// To the last failure, fault or repair that the teacher has sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<Answer>,
+    /// The parts of the lesson's board that its last complete check has survived.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub survived: Option<Vec<usize>>,
 }
 
 /// It has no words, since the teacher may read another language than the seat.
@@ -48,7 +56,7 @@ pub enum Obstacle {
 
 impl Standing {
     #[must_use]
-    pub fn of(lesson: &Lesson, command: &str) -> Self {
+    pub fn of(lesson: &Lesson, command: &str, answer: Option<Answer>) -> Self {
         let step = lesson.shown();
         let has_goal = lesson.scenario().spec().steps.get(step).is_some_and(|it| it.goal.is_some());
 
@@ -61,7 +69,12 @@ impl Standing {
             Some(Unmet::Hold) => Obstacle::Hold,
             _ => Obstacle::Goal,
         };
-        Self { step, obstacle, command: one_line(command) }
+        let survived = board::survived(lesson).map(<[_]>::to_vec);
+        Self { step, obstacle, command: one_line(command), answer, survived }
+    }
+
+    fn in_outline(&self) -> Self {
+        Self { answer: self.answer.map(Answer::in_outline), ..self.clone() }
     }
 
     /// `None` unless it has come with an upload of the seat's writer, and is news.
@@ -75,9 +88,17 @@ impl Standing {
         let Some(SeatAction::Upload(upload)) = &request.action else { return None };
         let seat = class.seats.get(&id).filter(|it| it.writer() == Some(request.client))?;
         let number = seat.present_number(upload.number);
+        let attempt = seat.attempts.get(number)?;
 
         self.command = one_line(&self.command);
-        let is_news = seat.attempts.get(number)?.standing.as_ref() != Some(&self);
+        // Another device does not know what the one before has answered.
+        self.answer = self.answer.or(attempt.standing.as_ref().and_then(|it| it.answer));
+        if let Some(claimed) = &mut self.survived {
+            let parts = board::challenges(&class.lessons[attempt.lesson].scenario);
+            *claimed = parts.map(|(part, _)| part).filter(|it| claimed.contains(it)).collect();
+        }
+
+        let is_news = attempt.standing.as_ref() != Some(&self);
         is_news.then_some(Event::Standing(AttemptId { seat: id, number }, self))
     }
 }
@@ -93,9 +114,17 @@ pub fn step_of(attempt: &SeatAttempt) -> usize {
     attempt.standing.as_ref().map_or(attempt.status.steps_done, |standing| standing.step)
 }
 
-/// Sets what goes with the next uploads. Returns whether that has changed.
+/// `None` until the seat has told of a complete check.
+#[must_use]
+pub fn survived_by(attempt: &SeatAttempt) -> Option<&[usize]> {
+    attempt.standing.as_ref()?.survived.as_deref()
+}
+
+/// Sets what goes with the next uploads. Returns whether it is worth an upload of its own, which a
+/// cost that only grows is not.
 pub fn report(client: &mut SeatClient, standing: Standing) -> bool {
-    client.standing.replace(standing) != client.standing
+    let outline = standing.in_outline();
+    client.standing.replace(standing).is_none_or(|before| before.in_outline() != outline)
 }
 
 /// `None` for a seat that has not said it, as those of podlab 0.4 do not.

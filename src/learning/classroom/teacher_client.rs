@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use podlab_engine::{Sort, SortedMap};
 use podlab_scenario::{Scenario, load_stored};
 
+use super::answers::Dispatch;
 use super::attempt_copy::AttemptCopy;
 use super::blackboard::{BlackboardCopy, Post};
 use super::class::AWAY_SECONDS;
@@ -54,6 +55,7 @@ pub struct TeacherClient {
     pages: Option<Pages>,
     pub(super) blackboard: BlackboardCopy,
     pub(super) standings: SortedMap<SeatId, Standing>,
+    pub(super) dispatches: SortedMap<SeatId, Dispatch>,
     /// Of the seats that are in an exam.
     pub(super) deadlines: SortedMap<SeatId, Deadline>,
     pub(super) enrolled: Enrolled,
@@ -174,6 +176,7 @@ impl TeacherClient {
             pages: None,
             blackboard: BlackboardCopy::default(),
             standings: SortedMap::new(),
+            dispatches: SortedMap::new(),
             deadlines: SortedMap::new(),
             enrolled: Enrolled::new(),
             class: ClassState::default(),
@@ -294,11 +297,13 @@ impl TeacherClient {
         for (id, _) in &view.seats {
             self.deadlines.remove(id);
             self.standings.remove(id);
+            self.dispatches.remove(id);
         }
 
         let Some(stamp) = stamp else { return };
         self.deadlines.extend(stamp.deadlines.iter().copied());
         self.standings.extend(stamp.standings.iter().cloned());
+        self.dispatches.extend(stamp.dispatches.iter().cloned());
         self.blackboard.receive(stamp);
         if stamp.pages.is_some() {
             self.pages.clone_from(&stamp.pages);

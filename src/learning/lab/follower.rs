@@ -95,6 +95,14 @@ impl Follower {
         self.state.trouble.as_ref()
     }
 
+    /// That of the failure that was [expected](Self::expect_failure) at this instant, as long as no
+    /// other has taken its place.
+    #[must_use]
+    pub fn watch_since(&self, at: SimTime) -> Option<&Watch> {
+        let mut troubles = self.state.aside.iter().chain(self.trouble());
+        troubles.find(|it| it.before.now() == at).map(|it| &it.watch)
+    }
+
     #[must_use]
     pub fn runs(&self) -> &Runs {
         &self.state.runs

@@ -168,6 +168,12 @@ impl Watch {
         Some(error)
     }
 
+    /// Whether a command that should have caused the failure has failed, before or after the account began.
+    #[must_use]
+    pub fn has_failed(&self) -> bool {
+        self.refusal().is_some() || self.late_refusal.is_some()
+    }
+
     #[must_use]
     pub fn has_ended(&self) -> bool {
         self.refusal().is_some() || self.account().is_some_and(|it| it.ending().is_some())

@@ -52,7 +52,7 @@ pub(crate) struct Checks {
     latest: Option<Arc<dyn Trials>>,
     is_running: bool,
     /// The indices of the parts that the last complete one has survived.
-    survived: Vec<usize>,
+    survived: Option<Vec<usize>>,
     /// The calls of `check` that wait for the result.
     callers: Vec<u64>,
 }
@@ -77,6 +77,12 @@ pub fn challenges(scenario: &Scenario) -> impl Iterator<Item = (usize, &Challeng
 #[must_use]
 pub fn trials(lesson: &Lesson) -> Option<&dyn Trials> {
     lesson.checks.latest.as_deref()
+}
+
+/// The indices of the parts that the last complete check has survived; `None` before the first.
+#[must_use]
+pub fn survived(lesson: &Lesson) -> Option<&[usize]> {
+    lesson.checks.survived.as_deref()
 }
 
 /// How many checks have been asked for.
@@ -138,7 +144,8 @@ impl Checks {
 
     /// The parts with a failure that has not been survived.
     pub(crate) fn unsurvived<'a>(&'a self, parts: &'a [GoalPart]) -> impl Iterator<Item = usize> {
-        (0..parts.len()).filter(|it| parts[*it].challenge.is_some() && !self.survived.contains(it))
+        let survived = self.survived.as_deref().unwrap_or_default();
+        (0..parts.len()).filter(|it| parts[*it].challenge.is_some() && !survived.contains(it))
     }
 
     fn advance(&mut self, scenario: &Scenario) {
@@ -151,7 +158,7 @@ impl Checks {
 
         if let Some(results) = trials.survived() {
             let parts = challenges(scenario).zip(results).filter(|(_, is_won)| *is_won);
-            self.survived = parts.map(|((part, _), _)| part).collect();
+            self.survived = Some(parts.map(|((part, _), _)| part).collect());
             self.is_running = false;
         }
     }
@@ -171,7 +178,8 @@ impl Lesson {
             return Vec::new();
         }
 
-        let (survived, all) = (self.checks.survived.len(), challenges(&self.scenario).count());
+        let (survived, all) =
+            (survived(self).map_or(0, <[_]>::len), challenges(&self.scenario).count());
         let text = format!("check: {survived} of {all} survived\n");
         // Its process may have been killed.
         let calls = self.checks.callers.drain(..).filter_map(|call| word_call(cluster, call));

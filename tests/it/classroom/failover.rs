@@ -123,7 +123,7 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     room.does(ada, "; 'create namespace of-ada' enter", "created");
     room.does(ada, "esc ctrl-o enter", "Your hand is up");
     room.does(TEACHER, "", "(?s)Ada +hand up.*Bob");
-    room.does(TEACHER, "x down enter", "Sending");
+    room.does(TEACHER, "x 'power off node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
     room.does(TEACHER, "down space n enter", "Bob .*hello-pod");
     room.does(bob, "", "Restart policies");
@@ -144,7 +144,7 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     room.does(bob, "", "(?s)Restart policies.*The teacher has paused");
 
     // The fault is not repeated, and the next one is not taken for done.
-    room.does(TEACHER, "x down down enter", "Sending");
+    room.does(TEACHER, "x 'power on node-1' enter", "Sending");
     room.until(|apps| {
         apps[ada].session().unwrap().cluster().is_on("node-1")
             && !apps.iter().any(|app| app.has_unsent_inputs())

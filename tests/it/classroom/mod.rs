@@ -1,6 +1,7 @@
 //! Classes, served by the real program.
 
 mod access;
+mod answers;
 mod course;
 mod demonstrations;
 mod deployment;

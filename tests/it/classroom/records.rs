@@ -59,7 +59,7 @@ fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     take_over(&mut room);
     room.does(TEACHER, "; 'create namespace shown' enter", "shown created");
     room.does(TEACHER, "esc q", "Keys act on everybody");
-    room.does(TEACHER, "x down enter", "Sending");
+    room.does(TEACHER, "x 'power off node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
     let ending =
@@ -130,7 +130,7 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
     let mut room = Room::with(&[ALWAYS]);
     let ada = room.join_in_second_lesson("Ada", "Keep it steady");
     room.does(TEACHER, "", "Ada .*steady");
-    room.does(TEACHER, "x down enter", "(?s)allows no.*interruption.*Send the fault");
+    room.does(TEACHER, "x 'power off node-1' enter", "(?s)allows no.*interruption.*Send the fault");
     room.does(TEACHER, "enter", "Sending");
     room.does(ada, "", "(?s)The teacher did this.*no goal");
 
@@ -149,12 +149,12 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
 
 #[slow]
 #[test]
-fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_undoes_it() {
+fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_repairs_it() {
     let mut room = Room::with(&[ALWAYS]);
     let ada = room.join_in_second_lesson("Ada", "Keep it steady");
     room.does(TEACHER, "", "Ada .*steady");
     let send_pending = |room: &mut Room| {
-        room.does(TEACHER, "x enter", "A Pod stays Pending");
+        room.does(TEACHER, "x", "A Pod stays Pending");
         room.does(TEACHER, "enter", "(?s)allows no.*interruption");
         room.does(TEACHER, "enter", "Sending");
     };
@@ -172,8 +172,8 @@ fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_undoes_
     room.does(ada, "", "The teacher did this to your cluster: A Pod stays Pending");
     assert_eq!(pending(&mut room), 1);
 
-    room.does(TEACHER, "x enter up enter", "Sending");
-    room.does(ada, "", "has undone this failure");
+    room.does(TEACHER, "x up enter", "Sending");
+    room.does(ada, "", "has repaired this failure");
     assert_eq!(pending(&mut room), 0);
 
     room.does(ada, "; 'create configmap flag' enter esc", "(?s)Steady to the end.*Handed in");
@@ -187,7 +187,7 @@ fn a_repair_of_the_teacher_excuses_nothing() {
     let mut room = Room::with(&[ALWAYS]);
     let ada = room.join_in_second_lesson("Ada", "Keep it steady");
     room.does(TEACHER, "", "Ada .*steady");
-    room.does(TEACHER, "x down down enter", "Sending");
+    room.does(TEACHER, "x 'power on node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
     press(&mut room.apps[ada], "; 'fault node-down node-1' enter wait:2s");

@@ -219,7 +219,7 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
         press(&mut room.apps[seat], "space wait:100ms");
         assert!(!room.apps[seat].is_running());
     }
-    room.does(TEACHER, "p x down enter", "Ada 2 +working");
+    room.does(TEACHER, "p x 'power off node-1' enter", "Ada 2 +working");
     for seat in [ada, late] {
         room.does(seat, "", "The teacher did this to your cluster: .*node-1");
         press(&mut room.apps[seat], "wait:100ms");

@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask, perform } from "../app.ts";
-import type { DeskGroup, DeskLesson, DeskPerson, Node } from "../protocol.ts";
+import type { DeskGroup, DeskLesson, DeskPerson, Node, RoomAnswers } from "../protocol.ts";
 import { parts } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action } from "./action.tsx";
@@ -77,6 +77,7 @@ export function Desk() {
       </ClassBar>
       <main>
         <Message />
+        {desk.answers && <Answers answers={desk.answers} />}
         <div class="counts">
           {desk.counts.map(({ text, meaning }) => (
             <span class={`pill ${meaning}`}>{text}</span>
@@ -109,6 +110,36 @@ export function Desk() {
 function Message() {
   const message = parts.class.value?.blackboard.message;
   return message ? <blockquote>{message}</blockquote> : null;
+}
+
+/** It unfolds to the groups, and each of those to its seats. */
+function Answers({ answers: { title, counts, groups } }: { answers: RoomAnswers }) {
+  return (
+    <details class="room-answers">
+      <summary>
+        <b>{title}</b>{" "}
+        {counts.map(({ text, meaning }) => (
+          <span class={`pill ${meaning}`}>{text}</span>
+        ))}
+      </summary>
+      {groups.map(({ heading, seats }) => (
+        <details key={heading.text}>
+          <summary>
+            <span class={`pill ${heading.meaning}`}>{seats.length}</span> {withCode(heading.text)}
+          </summary>
+          <ul>
+            {seats.map(({ seat, name, cost }) => (
+              <li key={seat}>
+                <button type="button" title={text("openSeat")} onClick={() => perform({ do: "watch", seat })}>
+                  <bdi>{name}</bdi> <small>{cost}</small>
+                </button>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </details>
+  );
 }
 
 function Programme({ lessons, notes }: { lessons: DeskLesson[]; notes: Node[] }) {

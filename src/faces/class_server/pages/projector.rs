@@ -1,17 +1,17 @@
-//! The page for the wall: how to join, the blackboard, how far the seats are, and how they have
-//! answered. It shows no names.
+//! The page for the wall: how to join, the blackboard, how far the seats are, how they have
+//! answered, and which failures they survive. It shows no names.
 
 use std::cmp::Reverse;
 
 use podlab_classroom::blackboard::Blackboard;
-use podlab_classroom::class::{Class, Seat};
+use podlab_classroom::class::{Class, Seat, SeatAttempt};
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::Pace;
 use podlab_classroom::{papers, sitting, standing};
 use podlab_engine::{Seed, Sort};
-use podlab_scenario::Language;
 use podlab_scenario::spec::Predict;
 use podlab_scenario::teaching::option_order;
+use podlab_scenario::{Language, board, failure};
 
 use super::{Words, escaped, invitation, page_with_policy, with_code};
 use crate::secret::{SECRET_LENGTH, random_code};
@@ -29,6 +29,8 @@ const ENDED: Words = Words("The class has ended", "課堂已結束", "课堂已�
 const WORKING: Words = Words("Working", "作答中", "作答中");
 const HANDED_IN: Words = Words("Handed in", "已繳交", "已提交");
 const TIME_LEFT: Words = Words("left", "剩餘時間", "剩余时间");
+const SURVIVORS: Words = Words("Seats that survive", "撐過故障的座位", "扛住故障的座位");
+const CHECKED: Words = Words("Have checked", "已檢查", "已检查");
 const OFFLINE: Words =
     Words("Waiting for the class's server…", "正在等待課堂的伺服器…", "正在等待课堂的服务器…");
 
@@ -79,7 +81,10 @@ pub(crate) fn projector(class: &Class, options: &Options, now: u64) -> String {
         time_left.unwrap_or_default(),
         SEATS.get(language),
         chart(&progress, seats),
-        focus.answers(class, language).unwrap_or_default(),
+        focus
+            .survivors(class, language)
+            .or_else(|| focus.answers(class, language))
+            .unwrap_or_default(),
         commands(board),
     );
     self_updating(
@@ -103,12 +108,15 @@ fn self_updating(language: Language, look: &str, body: &str) -> String {
     page_with_policy(language, &allowed, &head, look, &(offline + body))
 }
 
-/// Whether the room no longer needs a large invitation: half of the seats are past their first step,
-/// or the teacher has gone on to a presentation or to another lesson.
+/// Whether the room no longer needs a large invitation: half of the seats are past their first step
+/// or check, or the teacher has gone on to a presentation or to another lesson.
 fn is_under_way(class: &Class) -> bool {
     let has_begun = |seat: &&Seat| {
         let status = &seat.latest().status;
-        seat.attempts.len() > 1 || status.steps_done > 0 || !status.answers.is_empty()
+        seat.attempts.len() > 1
+            || status.steps_done > 0
+            || !status.answers.is_empty()
+            || standing::survived_by(seat.latest()).is_some()
     };
     2 * class.seats.values().filter(has_begun).count() >= class.seats.len().max(1)
         || !Blackboard::of(class).commands.is_empty()
@@ -227,6 +235,35 @@ impl<'c> Focus<'c> {
         median.or(self.seats.is_empty().then_some(limit))
     }
 
+    /// An earlier text of the lesson may have other questions and failures.
+    fn attempts(&self, class: &Class) -> impl Iterator<Item = &'c SeatAttempt> {
+        let attempts = self.seats.iter().map(|seat| seat.latest());
+        attempts.filter(|it| std::ptr::eq(&*class.lessons[it.lesson], self.lesson))
+    }
+
+    /// How many seats survive each failure of the lesson's board, once one has checked.
+    fn survivors(&self, class: &Class, language: Language) -> Option<String> {
+        let scenario = &self.lesson.scenario;
+        let checks = Vec::from_iter(self.attempts(class).filter_map(standing::survived_by));
+
+        let bars = Vec::from_iter(board::challenges(scenario).map(|(part, challenge)| {
+            let name = &challenge.wanted.failure;
+            let title = failure::find(scenario, name).map_or(&**name, |it| it.title.get(language));
+            let count = checks.iter().filter(|survived| survived.contains(&part)).count();
+            Bar { label: with_code(title), count, is_good: true }
+        }));
+        (!bars.is_empty() && !checks.is_empty()).then(|| {
+            format!(
+                "<aside><h2>{}</h2>{}<p>{} {} / {}</p></aside>",
+                SURVIVORS.get(language),
+                chart(&bars, self.seats.len()),
+                CHECKED.get(language),
+                checks.len(),
+                self.seats.len()
+            )
+        })
+    }
+
     /// How the answers to one question are spread. In a lesson it is the last that half of the
     /// seats have answered; of an exam that is released, the one with the fewest right answers.
     fn answers(&self, class: &Class, language: Language) -> Option<String> {
@@ -256,10 +293,7 @@ impl<'c> Focus<'c> {
 
     /// The options that were chosen in a step. Those of an exam are known from its replays.
     fn choices(&self, class: &Class, step: usize) -> Vec<usize> {
-        let attempts = self.seats.iter().map(|seat| seat.latest());
-        // An earlier text may have other questions.
-        let attempts = attempts.filter(|it| std::ptr::eq(&*class.lessons[it.lesson], self.lesson));
-
+        let attempts = self.attempts(class);
         if !self.lesson.is_exam() {
             return attempts.filter_map(|it| it.own_answers().get(&step).copied()).collect();
         }

@@ -13,6 +13,7 @@ use podlab_classroom::teacher_client;
 
 use super::demonstration;
 use super::ui::Ui;
+use crate::screen::class::answers::AnswerList;
 use crate::screen::class::message::MessageLine;
 use crate::screen::class::teacher_menus::Circumstances;
 use crate::screen::class::{seat_menu, teacher_menus};
@@ -37,6 +38,7 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
             ClassCommand::ChooseFault => {
                 stack.push(Box::new(teacher_menus::faults(teacher, locale, session)))
             }
+            ClassCommand::ShowAnswers => stack.push(Box::<AnswerList>::default()),
             ClassCommand::ChooseLesson => {
                 stack.push(Box::new(teacher_menus::lessons(teacher, locale)))
             }

@@ -1,23 +1,25 @@
 //! Keeps the app in step with its class: sends what happens here, and follows what the server says.
 
 use podlab_app::action::{ClassCommand, TimeCommand};
+use podlab_app::class::room_answers::fault_name;
 use podlab_app::class::{ClassLink, Role};
 use podlab_app::key::{KeyCode, KeyEvent};
+use podlab_app::lab::state::Lab;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
-use podlab_app::wording::fault_effect;
+use podlab_classroom::answers::{self, Effect, Hindrance};
 use podlab_classroom::attempt_copy::{AttemptCopy, Update};
 use podlab_classroom::failures::{self, Deed, Intervention};
 use podlab_classroom::protocol::{AttemptId, Instruction};
 use podlab_engine::SimDuration;
 use podlab_scenario::catch_up::CatchUp;
 use podlab_scenario::waiver;
-use podlab_session::Session;
 use podlab_session::teacher::Author;
+use podlab_session::{Fault, Session};
 
 use super::ui::Ui;
 use crate::screen::ui_command::UiCommand;
@@ -218,40 +220,53 @@ fn catch_up(ui: &mut Ui, way: &CatchUp) {
 
 fn obey(ui: &mut Ui, deed: &Deed) {
     let active = ui.active.as_mut().expect("failures go to a session that is played");
-    if let Some(text) = active.with_lab(|lab, session| lab.obey(session, deed, &ui.locale)) {
+    let at = active.with_lab(Lab::expect_order);
+    let (effect, text) = active.with_lab(|lab, session| lab.obey(session, deed, &ui.locale));
+    if let Some(attempt) = link(ui).attempt() {
+        answers::answer_intervention(attempt, at, effect);
+    }
+
+    if let Some(text) = text {
         ui.settle();
         ui.notifier.show(text, Meaning::Warning);
     }
 }
 
 fn follow_instruction(ui: &mut Ui, instruction: Instruction) {
-    let session = ui.session_mut().expect("instructions go to a session that is played");
-
     let text = match instruction {
-        Instruction::Fault(fault) => {
-            let caption = fault_effect::caption(&fault);
-            let target = fault.target();
-            let is_waived = waiver::is_granted_by(&fault, session.scenario());
-            // This seat's cluster may lack the target.
-            let Ok(()) = session.teachers_fault(fault) else { return };
-
-            let name = format!("{} {target}", ui.locale.text(caption));
-            let id = if is_waived { "class-fault-excused" } else { "class-fault" };
-            ui.locale.with(id, &[("fault", name.into())])
-        }
-        Instruction::RestartStep => {
-            let lesson = session.present_lesson();
-            let begun = lesson.steps().iter().take(lesson.current() + 1);
-            let began_at = begun.filter_map(|step| step.began_at).next_back();
-
-            // Inputs of that very instant stay, so the step before remains done.
-            session.run_for(SimDuration::from_micros(1));
-            session.look_at(began_at.unwrap_or(session.arrived_at()));
-            ui.execute(UiCommand::Time(TimeCommand::Rewind));
-            ui.locale.text("class-set-back")
-        }
+        Instruction::Fault(fault) => inject(ui, fault),
+        Instruction::RestartStep => Some(restart_step(ui)),
     };
+    if let Some(text) = text {
+        ui.settle();
+        ui.notifier.show(text, Meaning::Warning);
+    }
+}
 
-    ui.settle();
-    ui.notifier.show(text, Meaning::Warning);
+/// Returns what to tell the learner, unless this seat's cluster lacks the target.
+fn inject(ui: &mut Ui, fault: Fault) -> Option<String> {
+    let active = ui.active.as_mut().expect("instructions go to a session that is played");
+    let at = active.with_lab(Lab::expect_order);
+    let is_waived = waiver::is_granted_by(&fault, active.session.scenario());
+    let id = if is_waived { "class-fault-excused" } else { "class-fault" };
+    let text = ui.locale.with(id, &[("fault", fault_name(&fault, &ui.locale).into())]);
+
+    let success = if waiver::is_repair(&fault) { Effect::Repaired } else { Effect::Happened(None) };
+    let is_done = active.session.teachers_fault(fault).is_ok();
+    let effect = if is_done { success } else { Effect::Impossible(Hindrance::NoTarget) };
+    answers::answer_instruction(link(ui).attempt()?, at, effect);
+    is_done.then_some(text)
+}
+
+fn restart_step(ui: &mut Ui) -> String {
+    let session = ui.session_mut().expect("instructions go to a session that is played");
+    let lesson = session.present_lesson();
+    let begun = lesson.steps().iter().take(lesson.current() + 1);
+    let began_at = begun.filter_map(|step| step.began_at).next_back();
+
+    // Inputs of that very instant stay, so the step before remains done.
+    session.run_for(SimDuration::from_micros(1));
+    session.look_at(began_at.unwrap_or(session.arrived_at()));
+    ui.execute(UiCommand::Time(TimeCommand::Rewind));
+    ui.locale.text("class-set-back")
 }

@@ -1,7 +1,8 @@
 //! A list of commands to choose one from.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Position, Rect};
+use ratatui::text::Span;
 
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
@@ -13,6 +14,7 @@ use super::ui_command::UiCommand;
 use super::{Cover, Screen};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
+use crate::widget::input::Input;
 use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
@@ -27,10 +29,9 @@ pub struct Menu {
     search: Option<Search>,
 }
 
-/// The field above a long menu on a page.
+/// The field above a long menu.
 struct Search {
-    /// In lower case.
-    typed: String,
+    typed: Input,
     index: Option<Index>,
 }
 
@@ -43,6 +44,13 @@ pub(crate) struct Index {
 
 /// Returns the items that fit the typed words, best first.
 type Find = dyn Fn(&str) -> Vec<usize>;
+
+impl Search {
+    /// The visible text, and the column of the cursor in it.
+    fn window(&self, area: Rect) -> (String, usize) {
+        self.typed.window(area.width.saturating_sub(6).into())
+    }
+}
 
 impl Menu {
     #[must_use]
@@ -65,7 +73,7 @@ impl Menu {
     }
 
     pub(crate) fn with_search(self, index: Option<Index>) -> Self {
-        Self { search: Some(Search { typed: String::new(), index }), ..self }
+        Self { search: Some(Search { typed: Input::default(), index }), ..self }
     }
 
     fn index(&self) -> Option<&Index> {
@@ -76,17 +84,24 @@ impl Menu {
         self.index().map_or("", |index| &index.headings[item])
     }
 
-    /// The items that fit the typed words: by their label alone, by the index, then by their heading.
+    /// The items that fit the typed words: by the index, by their label alone, then by their heading.
     fn found(&self) -> Vec<usize> {
-        let typed = self.search.as_ref().map_or("", |search| &search.typed);
+        let typed = self.search.as_ref().map(|search| search.typed.text().to_lowercase());
+        let Some(typed) = typed.filter(|it| !it.trim().is_empty()) else {
+            return (0..self.items.len()).collect();
+        };
         let fits = |text: &str| typed.split_whitespace().all(|it| text.to_lowercase().contains(it));
-        let ranked = self.index().map_or_else(Vec::new, |index| (index.find)(typed));
+        let has_fitting_label = |item: &usize| fits(&self.items[*item].0);
+        let ranked = self.index().map_or_else(Vec::new, |index| (index.find)(&typed));
 
         let others = (0..self.items.len()).filter(|item| !ranked.contains(item));
-        let (by_label, mut by_heading): (Vec<_>, Vec<_>) =
-            others.partition(|item| fits(&self.items[*item].0));
+        let (by_label, mut by_heading): (Vec<_>, Vec<_>) = others.partition(has_fitting_label);
         by_heading.retain(|item| fits(self.heading(*item)));
-        [by_label, ranked, by_heading].concat()
+        // The index forgives typos, and such a guess must not come before what was typed exactly.
+        match ranked.iter().any(has_fitting_label) {
+            true => [ranked, by_label, by_heading].concat(),
+            false => [by_label, ranked, by_heading].concat(),
+        }
     }
 
     pub(crate) fn cursor(&self) -> usize {
@@ -96,7 +111,7 @@ impl Menu {
 
 impl Screen for Menu {
     fn name(&self) -> ScreenName {
-        ScreenName::Menu
+        if self.search.is_some() { ScreenName::SearchMenu } else { ScreenName::Menu }
     }
 
     fn title(&self, _context: &ScreenContext<'_>) -> String {
@@ -104,7 +119,7 @@ impl Screen for Menu {
     }
 
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
-        Cover::Box { width: 50, height: 85 }
+        Cover::Box { width: if self.index().is_some() { 90 } else { 50 }, height: 85 }
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
@@ -116,18 +131,22 @@ impl Screen for Menu {
             return vec![UiCommand::Handled];
         }
 
-        match action {
-            Action::Enter if let Some(item) = found.get(self.cursor) => {
+        match (action, &mut self.search) {
+            (Action::Enter, _) if let Some(item) = found.get(self.cursor) => {
                 let (_, command) = self.items.remove(*item);
-                vec![UiCommand::Close, command]
+                return vec![UiCommand::Close, command];
             }
-            _ => Vec::new(),
+            (Action::Key(key), Some(search)) => _ = search.typed.key(key),
+            (Action::Paste(pasted), Some(search)) => search.typed.insert(pasted),
+            _ => return Vec::new(),
         }
+        self.cursor = 0;
+        vec![UiCommand::Handled]
     }
 
     fn receive_text(&mut self, words: &str) {
         if let Some(search) = &mut self.search {
-            search.typed = words.to_lowercase();
+            search.typed = Input::of(words);
             self.cursor = 0;
         }
     }
@@ -147,10 +166,22 @@ impl Screen for Menu {
         }
 
         let above = lines.len();
-        for (index, (label, _)) in self.items.iter().enumerate() {
+        let found = self.found();
+        for (index, item) in found.iter().enumerate() {
             let pointer = context.theme.pointer(index == self.cursor);
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
-            lines.push(context.line(format!(" {pointer} {label} "), meaning));
+            let label = format!(" {pointer} {} ", self.items[*item].0);
+            let mut line = context.line(label, meaning);
+
+            let heading = self.heading(*item);
+            let gap = width.checked_sub(line.width() + text::width(heading));
+            if let Some(gap) = gap.filter(|_| !heading.is_empty()) {
+                line.push_span(Span::styled(
+                    " ".repeat(gap) + heading,
+                    context.style(Meaning::Muted),
+                ));
+            }
+            lines.push(line);
         }
 
         if !self.note.is_empty() {
@@ -158,8 +189,19 @@ impl Screen for Menu {
             lines.extend(note.map(|line| context.line(format!(" {line}"), Meaning::Muted)));
         }
 
-        let used = Rect { height: usize::from(area.height).min(lines.len() + 2) as u16, ..area };
-        let inside = pane::popup(buffer, used, context.theme, &self.title);
+        let field = usize::from(self.search.is_some());
+        let height = usize::from(area.height).min(field + lines.len() + 2);
+        let used = Rect { height: height as u16, ..area };
+        let mut inside = pane::popup(buffer, used, context.theme, &self.title);
+        if let Some(search) = self.search.as_ref().filter(|_| inside.height > 0) {
+            let (shown, meaning) = match search.window(area).0 {
+                typed if typed.is_empty() => (context.text("docs-search"), Meaning::Muted),
+                typed => (typed, Meaning::Input),
+            };
+            text::put_at(buffer, inside, (3, 0), &shown, context.style(meaning));
+            inside = Rect { y: inside.y + 1, height: inside.height - 1, ..inside };
+        }
+
         let first = scroll::first(above + self.cursor, lines.len(), inside.height.into());
         text::put_lines(buffer, inside, &lines[first..]);
         scroll::bar(buffer, inside, context.theme, first, lines.len());
@@ -167,7 +209,12 @@ impl Screen for Menu {
         hits.shrink_box(area, used);
         let taken = (above.saturating_sub(first) as u16).min(inside.height);
         let rows = Rect { y: inside.y + taken, height: inside.height - taken, ..inside };
-        hits.add_choices(rows, first.saturating_sub(above)..self.items.len());
+        hits.add_choices(rows, first.saturating_sub(above)..found.len());
+    }
+
+    fn cursor(&self, _context: &ScreenContext<'_>, area: Rect) -> Option<Position> {
+        let (_, column) = self.search.as_ref()?.window(area);
+        Some(Position::new(area.x + 4 + column as u16, area.y + 1))
     }
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {

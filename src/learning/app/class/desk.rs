@@ -9,6 +9,7 @@ use podlab_classroom::protocol::SeatId;
 use podlab_classroom::teacher_client::{Need, Pages};
 use podlab_engine::{Sort, SortedMap, SortedSet};
 
+use super::room_answers::RoomAnswers;
 use super::situation::{Place, Situation};
 use super::teacher::Teacher;
 use crate::context::Context;
@@ -29,6 +30,7 @@ pub struct Desk {
     notes: Vec<Node>,
     /// How many people are in each state, or that nobody has joined.
     counts: Vec<Remark>,
+    answers: Option<RoomAnswers>,
     groups: Vec<DeskGroup>,
     /// The people on the roster who have no seat.
     absent: Vec<String>,
@@ -113,6 +115,7 @@ impl Desk {
             programme: programme(context, teacher, &everybody),
             notes: notes(context, teacher),
             counts: counts(context, teacher, &everybody, absent.len()),
+            answers: RoomAnswers::of(teacher, context.locale),
             groups: groups(context, teacher, &everybody),
             absent,
         })

@@ -5,11 +5,14 @@ pub mod blackboard;
 pub mod catch_up;
 pub mod demonstrations;
 pub mod desk;
+mod measurement;
 pub mod programme;
+pub mod room_answers;
 pub mod seat;
 pub mod situation;
 pub mod teacher;
 
+use podlab_classroom::answers;
 use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::blackboard::{BlackboardCopy, HasBlackboard};
 use podlab_classroom::connection::Problem;
@@ -23,7 +26,7 @@ use podlab_session::Session;
 
 use crate::action::Action;
 use crate::locale::Locale;
-use crate::state::active_session::ActiveSession;
+use crate::state::active_session::{ActiveSession, ActiveSessionExt};
 use crate::state::terminals::Terminals;
 use crate::symbols::Meaning;
 pub use seat::SaveSeat;
@@ -140,7 +143,11 @@ impl ClassLink {
             Role::Seat(seat) => {
                 let last = active.screens().filter_map(|screen| screen.commands().back());
                 let command = last.max_by_key(|it| it.started_at).map_or("", |it| &*it.line);
-                let now = Standing::of(active.session.present_lesson(), command);
+                let follow =
+                    |at, known| measurement::follow(&active.view().lab.follower, at, known);
+                let answer =
+                    seat.client.attempt.as_mut().and_then(|it| answers::updated(it, follow));
+                let now = Standing::of(active.session.present_lesson(), command, answer);
                 if standing::report(&mut seat.client, now) {
                     self.unsent_micros = self.unsent_micros.max(CLOCK_MICROS - STANDING_MICROS);
                 }

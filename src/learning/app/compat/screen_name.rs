@@ -118,7 +118,7 @@ pub fn to_released(name: living::ScreenName) -> ScreenName {
         Some(same) => same,
         None if name == living::ScreenName::Failures => ScreenName::Fault,
         None if name.replaces_story() => ScreenName::Why,
-        None if name.takes_text() => ScreenName::Filter,
+        None if name.takes_text() && !name.is_menu() => ScreenName::Filter,
         None => ScreenName::Menu,
     }
 }

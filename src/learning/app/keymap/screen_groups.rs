@@ -48,6 +48,7 @@ pub(super) const FRONT: &[S] = &[
     S::Confirm,
     S::Namespaces,
     S::Menu,
+    S::SearchMenu,
     S::Consent,
 ];
 

@@ -22,6 +22,7 @@ pub(super) fn typing() -> Vec<Entry> {
         ),
         entry(key(KeyCode::Esc), Action::Back, "key-close", lines, 1),
         entry(ctrl('c'), Action::Interrupt, "key-interrupt", lines, 4),
+        entry(ctrl('c'), Action::Interrupt, "key-interrupt", Scope::On(&[S::SearchMenu]), 9),
         entry(key(KeyCode::Esc), Action::Back, "key-close", prompt, 0),
         entry(ctrl('c'), Action::Interrupt, "key-interrupt", prompt, 1),
         entry(key(KeyCode::Down), Action::Down, "key-from-story", prompt, 2),

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
 use podlab_cluster::workstation::HOME;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::{Account, ExperimentError, Follower, Programme, Trouble, variant};
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::failure::{self, Failure, Plan, Protection, Script, Starter};
+use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Script, Starter};
 use podlab_scenario::own_files::{SaveError, to_save};
 use podlab_scenario::waiver;
 use podlab_session::{Input, Session, teacher};
@@ -299,38 +300,59 @@ impl Lab {
         self.skip = Some(Skip::Preparation);
     }
 
-    /// Does what the teacher of a class has sent, and returns what to tell the learner.
-    pub fn obey(&mut self, session: &mut Session, deed: &Deed, locale: &Locale) -> Option<String> {
+    /// To be called before an order of a class's teacher is carried out. Returns an instant that no
+    /// other order has, by which its account is found.
+    pub fn expect_order(&mut self, session: &mut Session) -> SimTime {
         session.look_at_present();
-        // A script that was started in this same instant has to have taken its number.
+        // A script that was started in this same instant has to have taken its number. And a seat
+        // whose clock stands still would upload no answer.
         session.run_for(SimDuration::from_micros(1));
         self.follower.expect_failure(session);
+        session.present()
+    }
 
+    /// Does what the teacher has sent. Returns the answer, and what to tell the learner.
+    pub fn obey(
+        &mut self,
+        session: &mut Session,
+        deed: &Deed,
+        locale: &Locale,
+    ) -> (Effect, Option<String>) {
         let scenario = Arc::clone(session.scenario());
         let tell = |id, it: &Failure| locale.sentence(id, &[("fault", words::title(locale, it))]);
-        let (script, text) = match deed {
+        let (script, effect, text) = match deed {
             Deed::Cause(name) => {
                 // At its own pace, a seat may be in a lesson that does not define this failure.
-                let failure = failure::find(&scenario, name).ok()?;
-                let Ok(plan) = Plan::new(failure, session.cluster(), None) else {
-                    return Some(tell("class-failure-impossible", failure));
+                let Ok(failure) = failure::find(&scenario, name) else {
+                    return (Effect::Impossible(Hindrance::Undefined), None);
+                };
+                let plan = match Plan::new(failure, session.cluster(), None) {
+                    Ok(plan) => plan,
+                    Err(error) => {
+                        let hindrance = match error {
+                            PlanError::Lacks(need) => Hindrance::Lacks(need),
+                            _ => Hindrance::NoTarget,
+                        };
+                        let text = tell("class-failure-impossible", failure);
+                        return (Effect::Impossible(hindrance), Some(text));
+                    }
                 };
                 let is_waived = waiver::has_conditions(&scenario);
                 let id = if is_waived { "class-fault-excused" } else { "class-fault" };
-                (Script::to_break(&plan), tell(id, failure))
+                (Script::to_break(&plan), Effect::Happened(None), tell(id, failure))
             }
-            Deed::UndoLast => {
-                let plan = self.follower.broken().last()?;
-                (
-                    self.follower.to_undo(plan, session.cluster()),
-                    tell("class-failure-undone", &plan.failure),
-                )
+            Deed::RepairLast => {
+                let Some(plan) = self.follower.broken().last() else {
+                    return (Effect::Impossible(Hindrance::NothingToRepair), None);
+                };
+                let text = tell("class-failure-repaired", &plan.failure);
+                (self.follower.to_undo(plan, session.cluster()), Effect::Repairing, text)
             }
         };
 
         teacher::run_teachers_script(session, script);
         self.follower.follow(session);
-        Some(text)
+        (effect, Some(text))
     }
 
     fn start(&mut self, session: &mut Session, script: Script) {

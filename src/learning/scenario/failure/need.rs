@@ -19,7 +19,17 @@ const SPREAD: usize = 3;
 
 /// Something that a failure or a protection needs.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, thiserror::Error,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    Deserialize,
+    JsonSchema,
+    thiserror::Error,
 )]
 #[serde(rename_all = "kebab-case")]
 pub enum Need {

@@ -1,5 +1,6 @@
 //! The screens and menus of a class.
 
+pub(crate) mod answers;
 pub(crate) mod message;
 pub(crate) mod roster;
 pub(crate) mod seat_menu;

@@ -14,6 +14,7 @@ use podlab_app::symbols::Meaning;
 use podlab_classroom::protocol::SeatId;
 use podlab_engine::SimDuration;
 
+use super::answers::answers;
 use crate::hit::HitAreas;
 use crate::screen::Screen;
 use crate::screen::ui_command::UiCommand;
@@ -58,6 +59,27 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, situation: &Situation<'
         (situation.lesson.map_or("", |lesson| lesson.name()).to_owned(), Meaning::Muted),
     ];
     cells.map(|(text, meaning)| (text, context.style(meaning))).into()
+}
+
+/// Draws the counts of the answers to the last failure below the first row. Returns the rest of
+/// `area`, which begins with the last row that was drawn.
+fn draw_answers(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) -> Rect {
+    let Some(answers) = answers(context) else { return area };
+    let title = context.locale.with("class-answers-key", &[("title", answers.title.into())]);
+    text::put_at(buffer, area, (2, 1), &title, context.style(Meaning::Text));
+
+    let (mut x, mut y) = (2, 2);
+    for count in answers.counts {
+        let width = text::width(&count.text) as u16;
+        if x + width > area.width {
+            (x, y) = (2, y + 1);
+        }
+        text::put_at(buffer, area, (x, y), &count.text, context.style(count.meaning));
+        x += width + 2;
+    }
+
+    let taken = y.min(area.height);
+    Rect { y: area.y + taken, height: area.height - taken, ..area }
 }
 
 /// For a seat, and for a teacher who waits for the server or for a replay.
@@ -149,6 +171,7 @@ impl Screen for Roster {
             .locale
             .with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
         text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
+        let inside = draw_answers(context, inside, buffer);
 
         let table =
             Rect { height: inside.height.saturating_sub(3), ..inside.inner(Margin::new(0, 1)) };

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use podlab_app::action::{ClassCommand, Exhibit};
 use podlab_app::class::programme;
+use podlab_app::class::room_answers::fault_name;
 use podlab_app::class::teacher::Teacher;
 use podlab_app::lab::words;
 use podlab_app::locale::{Locale, LocaleExt};
-use podlab_app::wording::fault_effect;
 use podlab_classroom::blackboard::{HasBlackboard, Post};
 use podlab_classroom::course;
 use podlab_classroom::failures::Deed;
@@ -100,16 +100,12 @@ pub(crate) fn items(
     if !is_watching {
         items.extend(for_the_room(teacher, locale));
     }
-    // A terminal reaches them with two keys, through the faults.
-    if is_on_page && let Some(menu) = named_failures(teacher, locale) {
-        items.push(("class-send-failure", UiCommand::Open(Box::new(menu))));
-    }
 
     let restart = order(Order::Instruct(Instruction::RestartStep));
     items.extend([
         ("class-write", UiCommand::Class(ClassCommand::WriteMessage)),
         (pause, UiCommand::Class(ClassCommand::TogglePause)),
-        ("class-break", UiCommand::Class(ClassCommand::ChooseFault)),
+        ("class-send-failure", UiCommand::Class(ClassCommand::ChooseFault)),
         ("class-catch-up", UiCommand::Class(ClassCommand::CatchUp)),
         ("class-restart-step", confirmed("class-confirm-set-back", restart, teacher, locale)),
         ("class-send-lesson", UiCommand::Class(ClassCommand::ChooseLesson)),
@@ -348,9 +344,61 @@ fn exams(teacher: &Teacher, locale: &Locale) -> Menu {
         .with_note(locale.text("class-release-note"))
 }
 
-/// The faults of the open session, the latest first; then those that apply to any cluster of the
-/// lesson.
+/// All that breaks or repairs a cluster: the faults of the open session, the failures of the lab,
+/// and the faults that apply to any cluster of the lesson.
 pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Session>) -> Menu {
+    let lesson = teacher.client.lessons.get(present_lesson(teacher));
+    // An exam and the hall have no lab, and whoever has taken a seat over uses its own list.
+    let with_lab = lesson
+        .filter(|it| it.spec().assessment.is_none() && !it.has_hosts() && !teacher.has_taken_over())
+        .cloned();
+
+    let single = |fault: Fault| {
+        let (label, warning) = (fault_name(&fault, locale), fault_warning(teacher, &fault));
+        let is_repair = waiver::is_repair(&fault);
+        let heading = locale.text(if is_repair { "class-repairs" } else { "class-faults" });
+        let send = order(Order::Instruct(Instruction::Fault(fault)));
+        match warning {
+            Some(id) => (heading, (label, confirmed(id, send, teacher, locale))),
+            None => (heading, (label, send)),
+        }
+    };
+    let mut rows = Vec::from_iter(own_faults(session).into_iter().map(single));
+    let is_repair_on_top = rows.is_empty() && with_lab.is_some();
+
+    let send = |deed| UiCommand::Class(ClassCommand::SendFailure(deed));
+    if with_lab.is_some() {
+        let repair = (locale.text("class-repair-failure"), send(Deed::RepairLast));
+        rows.push((locale.text("class-repairs"), repair));
+    }
+    let first_failure = rows.len();
+    let is_waived = lessons_at_work(teacher).into_iter().any(waiver::has_conditions);
+    for failure in with_lab.iter().flat_map(|lesson| failure::all(lesson)) {
+        let mut command = send(Deed::Cause(failure.name.clone()));
+        if is_waived {
+            command = confirmed("class-confirm-fault", command, teacher, locale);
+        }
+        let title = locale.read(&failure.title).to_owned();
+        rows.push((words::group(locale, failure.group), (title, command)));
+    }
+    rows.extend(common_faults(lesson.map(AsRef::as_ref)).into_iter().map(single));
+
+    let note = if with_lab.is_some() { "class-failure-note" } else { "class-fault-note" };
+    let find = move |typed: &str| {
+        let all = with_lab.as_deref().map_or_else(Vec::new, failure::all);
+        let found = failure::search(&all, typed).into_iter();
+        let places = found.filter_map(|found| all.iter().position(|it| it.name == found.name));
+        places.map(|place| first_failure + place).collect()
+    };
+    let (headings, items) = rows.into_iter().unzip();
+    Menu::new(titled("class-send-failure", teacher, locale), items)
+        .with_search(Some(Index { headings, find: Box::new(find) }))
+        .with_cursor(is_repair_on_top.into())
+        .with_note(locale.text(note))
+}
+
+/// The latest comes first.
+fn own_faults(session: Option<&Session>) -> Vec<Fault> {
     let inputs = session.into_iter().flat_map(Session::learner_inputs).map(|entry| &entry.input);
     let mut faults: Vec<Fault> = inputs
         .filter_map(
@@ -358,8 +406,11 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
         )
         .collect();
     faults.reverse();
+    faults
+}
 
-    let lesson = teacher.client.lessons.get(present_lesson(teacher));
+fn common_faults(lesson: Option<&Scenario>) -> Vec<Fault> {
+    let mut faults = Vec::new();
     for node in lesson
         .into_iter()
         .flat_map(|lesson| lesson.spec().cluster.worker_names())
@@ -381,56 +432,7 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
             Fault::StartComponent { component, node: None },
         ]);
     }
-
-    let items = faults.into_iter().map(|fault| {
-        let label = format!("{} {}", locale.text(fault_effect::caption(&fault)), fault.target());
-        let warning = fault_warning(teacher, &fault);
-        let send = order(Order::Instruct(Instruction::Fault(fault)));
-        match warning {
-            Some(id) => (label, confirmed(id, send, teacher, locale)),
-            None => (label, send),
-        }
-    });
-
-    let named = named_failures(teacher, locale)
-        .map(|menu| (locale.text("class-named-failure"), UiCommand::Open(Box::new(menu))));
-    Menu::new(titled("class-break", teacher, locale), named.into_iter().chain(items).collect())
-        .with_note(locale.text("class-fault-note"))
-}
-
-/// An exam and the hall have no lab, and whoever has taken a seat over uses its own list.
-fn named_failures(teacher: &Teacher, locale: &Locale) -> Option<Menu> {
-    let lesson = teacher.client.lessons.get(present_lesson(teacher))?;
-    if lesson.spec().assessment.is_some() || lesson.has_hosts() || teacher.has_taken_over() {
-        return None;
-    }
-
-    let send = |deed| UiCommand::Class(ClassCommand::SendFailure(deed));
-    let is_waived = lessons_at_work(teacher).into_iter().any(waiver::has_conditions);
-
-    let mut items = vec![(locale.text("class-undo-failure"), send(Deed::UndoLast))];
-    let mut headings = vec![String::new()];
-    for failure in failure::all(lesson) {
-        headings.push(words::group(locale, failure.group));
-        let mut command = send(Deed::Cause(failure.name.clone()));
-        if is_waived {
-            command = confirmed("class-confirm-fault", command, teacher, locale);
-        }
-        items.push((locale.read(&failure.title).to_owned(), command));
-    }
-
-    let lesson = Arc::clone(lesson);
-    let find = move |typed: &str| {
-        let all = failure::all(&lesson);
-        let found = failure::search(&all, typed).into_iter();
-        // The item that undoes stands before the failures.
-        found
-            .filter_map(|found| Some(1 + all.iter().position(|it| it.name == found.name)?))
-            .collect()
-    };
-    let index = Some(Index { headings, find: Box::new(find) });
-    let menu = Menu::new(titled("class-send-failure", teacher, locale), items).with_search(index);
-    Some(menu.with_cursor(1).with_note(locale.text("class-failure-note")))
+    faults
 }
 
 /// Of the seats that orders go to.

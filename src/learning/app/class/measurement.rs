@@ -1,0 +1,43 @@
+//! What a seat answers to a failure of the teacher, from the account that its lab keeps.
+
+use podlab_classroom::answers::{Cost, Effect, Hindrance, Recovery};
+use podlab_engine::SimTime;
+use podlab_lab::{Account, Ending, Follower, whole_seconds};
+
+/// What has become of the order of the instant `at`, whose effect was last `known`.
+pub(super) fn follow(follower: &Follower, at: SimTime, known: Effect) -> Effect {
+    let failed = Effect::Impossible(Hindrance::CommandFailed);
+    match (known, follower.watch_since(at)) {
+        (Effect::Repairing, _) if follower.is_undoing() => known,
+        (Effect::Repairing, _) if follower.refusal().is_some() => failed,
+        (Effect::Repairing, _) => Effect::Repaired,
+        (Effect::Preparing | Effect::Happened(_), Some(watch)) => match watch.account() {
+            _ if watch.has_failed() => failed,
+            Some(account) => Effect::Happened(Some(cost(account))),
+            None => Effect::Preparing,
+        },
+        // Another failure has taken its place, or the learner has gone back to before it.
+        _ => known,
+    }
+}
+
+fn cost(account: &Account) -> Cost {
+    let outcome = account.outcome();
+    // Losses for another reason may hide those of the failure, or be taken for them.
+    let is_counted = match outcome.requests_lost {
+        0 => outcome.has_measured_requests && outcome.anyway.requests_lost == 0,
+        _ => !outcome.was_losing,
+    };
+
+    Cost {
+        requests_lost: is_counted.then_some(outcome.requests_lost),
+        seconds_without_pod: whole_seconds(account.longest_outage()),
+        seconds_without_changes: whole_seconds(outcome.read_only),
+        has_lost_data: outcome.has_lost_data,
+        recovery: match account.ending() {
+            Some(Ending::Recovered { after }) => Recovery::AfterSeconds(whole_seconds(*after)),
+            Some(Ending::Lasts { .. }) => Recovery::NeedsRepair,
+            Some(Ending::Open { .. }) | None => Recovery::NotYet,
+        },
+    }
+}
