@@ -241,10 +241,16 @@ impl<'c> Focus<'c> {
         attempts.filter(|it| std::ptr::eq(&*class.lessons[it.lesson], self.lesson))
     }
 
-    /// How many seats survive each failure of the lesson's board, once one has checked.
+    /// How many seats survive each failure of the lesson's board, from the first check until half of
+    /// them have answered a later question.
     fn survivors(&self, class: &Class, language: Language) -> Option<String> {
         let scenario = &self.lesson.scenario;
         let checks = Vec::from_iter(self.attempts(class).filter_map(standing::survived_by));
+        let mut later = board::step_of(scenario)? + 1..scenario.spec().steps.len();
+        let is_common = |step| 2 * self.choices(class, step).len() >= self.seats.len();
+        if checks.is_empty() || later.any(is_common) {
+            return None;
+        }
 
         let bars = Vec::from_iter(board::challenges(scenario).map(|(part, challenge)| {
             let name = &challenge.wanted.failure;
@@ -252,16 +258,14 @@ impl<'c> Focus<'c> {
             let count = checks.iter().filter(|survived| survived.contains(&part)).count();
             Bar { label: with_code(title), count, is_good: true }
         }));
-        (!bars.is_empty() && !checks.is_empty()).then(|| {
-            format!(
-                "<aside><h2>{}</h2>{}<p>{} {} / {}</p></aside>",
-                SURVIVORS.get(language),
-                chart(&bars, self.seats.len()),
-                CHECKED.get(language),
-                checks.len(),
-                self.seats.len()
-            )
-        })
+        Some(format!(
+            "<aside><h2>{}</h2>{}<p>{} {} / {}</p></aside>",
+            SURVIVORS.get(language),
+            chart(&bars, self.seats.len()),
+            CHECKED.get(language),
+            checks.len(),
+            self.seats.len()
+        ))
     }
 
     /// How the answers to one question are spread. In a lesson it is the last that half of the
