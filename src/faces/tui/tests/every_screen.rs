@@ -14,6 +14,7 @@ use crate::screen::class::message::MessageLine;
 use crate::screen::class::roster::Roster;
 use crate::screen::consent::{Consent, Question};
 use crate::screen::editor::Editor;
+use crate::screen::menu::Menu;
 use crate::screen::ui_command::EditTarget;
 
 static HALL: LazyLock<Session> = LazyLock::new(|| {
@@ -57,6 +58,9 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Message => return (under(sandbox, MessageLine::new("Ada".into())), 0),
         S::Editor => {
             return (under(sandbox, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
+        }
+        S::SearchMenu => {
+            return (under(sandbox, Menu::new("Tea".into(), Vec::new()).with_search(None)), 0);
         }
         S::Consent => {
             let question = Question::new("Tea".into(), "Now?".into(), vec!["Yes".into()]);
