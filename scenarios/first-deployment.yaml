@@ -476,19 +476,19 @@ spec:
         **Your task:** write `reviews.yaml` and apply it. It describes a Deployment named `reviews` with one replica. The Pod
         runs `podlab/reviews:1`, and has the label `app: reviews`.
 
-        The reference has an example of a Deployment.
+        The reference has an example: type `docs deployment`.
       zh-Hant: |
         顧客想看評價。一個 Pod 就夠了，但萬一被刪除，必須有新的補上。
 
         **任務**：寫出 `reviews.yaml` 並套用。它描述一個名為 `reviews` 的 Deployment，有一個副本。Pod 執行 `podlab/reviews:1`，標籤是 `app: reviews`。
 
-        參考手冊裡有 Deployment 的範例。
+        參考手冊裡有範例：輸入 `docs deployment`。
       zh-Hans: |
         顾客想看评价。一个 Pod 就够了，但万一被删除，必须有新的补上。
 
         **任务**：写出 `reviews.yaml` 并应用。它描述一个名为 `reviews` 的 Deployment，有一个副本。Pod 运行 `podlab/reviews:1`，标签是 `app: reviews`。
 
-        参考手册里有 Deployment 的示例。
+        参考手册里有示例：输入 `docs deployment`。
     unaided: true
     picture: {subject: [deployment/reviews], show: [labels]}
     goal:

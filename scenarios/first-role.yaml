@@ -445,7 +445,7 @@ spec:
       - expr: "['list', 'delete'].all(verb, can('system:serviceaccount:test:cleaner', verb, 'pods', 'test'))"
         met: {en: it may clean test, zh-Hant: 可以清理 test, zh-Hans: 可以清理 test}
         unmet:
-          en: "`cleaner` may not both list and delete Pods in `test`."
+          en: "`cleaner` still lacks the right to list Pods in `test`, or to delete them."
           zh-Hant: "`cleaner` 還不能在 `test` 同時列出和刪除 Pod。"
           zh-Hans: "`cleaner` 还不能在 `test` 既列出又删除 Pod。"
       - expr: can_only('system:serviceaccount:test:cleaner', 'get,list,watch,delete,deletecollection pods')

@@ -144,6 +144,7 @@ spec:
             kubectl explain pod.spec.containers.env.value
 
         右边的**消息**视图会显示命令进行到了哪一步。按 `? tab` 回到集群的图。
+    fails: [apply]
     picture: {view: messages}
     predict:
       ask:

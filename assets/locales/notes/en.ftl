@@ -21,13 +21,14 @@ note-one-dash = The short flag { $flag } begins with one dash.
 note-split-flag = { $flag } is written without spaces.
 note-needs-flag = "{ $word }" has to be given with { $flag }.
 note-kustomization = "{ $word }" has a kustomization, which is read with -k.
+note-pair = For "{ $verb }", write KEY=VALUE as one word. The colon is the way of YAML.
 note-separator = The command for the container has to follow "--".
 note-no-file = There is no file "{ $word }", but there is "{ $meant }".
 note-exists = { $object } exists already, and this command does not change it. To make it anew, delete it first.
 note-exists-with-data = { $object } exists already, and this command does not change it.
 note-which-kind = Several objects are named "{ $word }": { $objects }. Write the one that you mean with its kind.
 note-no-kind = "{ $word }" is a name, and kubectl needs its kind too.
-note-slash = "{ $verb }" takes the name of a Pod, or KIND/NAME as one word.
+note-slash = "{ $verb }" takes the name of a { $kind } alone, or KIND/NAME as one word.
 note-kind-twice = The kind is already part of "{ $word }".
 note-other-kind = "{ $name }" is the name of a { $kind }, not of a { $wanted }.
 note-other-namespace = { $object } is in the namespace { $namespace }, not in { $asked }.

@@ -19,13 +19,14 @@ note-one-dash = 短选项 { $flag } 只以一个“-”开头。
 note-split-flag = { $flag } 中间不能有空格。
 note-needs-flag = “{ $word }”必须用 { $flag } 指定。
 note-kustomization = “{ $word }”里有 kustomization，要用 -k 读取。
+note-pair = “{ $verb }”要把 KEY=VALUE 写成一个词。冒号是 YAML 的写法。
 note-separator = 要在容器里执行的命令必须写在“--”后面。
 note-no-file = 没有“{ $word }”这个文件，但是有“{ $meant }”。
 note-exists = { $object } 已经存在，这条命令不会修改它。要重新创建，请先删除它。
 note-exists-with-data = { $object } 已经存在，这条命令不会修改它。
 note-which-kind = 有多个对象都叫“{ $word }”：{ $objects }。请连同资源类型写出你要的那一个。
 note-no-kind = “{ $word }”是名称，kubectl 还需要它的资源类型。
-note-slash = “{ $verb }”后面跟 Pod 的名称，或者连在一起的“类型/名称”。
+note-slash = “{ $verb }”后面只跟 { $kind } 的名称，或者连在一起的“类型/名称”。
 note-kind-twice = “{ $word }”里已经有资源类型了。
 note-other-kind = “{ $name }”是 { $kind } 的名称，不是 { $wanted } 的名称。
 note-other-namespace = { $object } 在命名空间 { $namespace }，不在 { $asked }。

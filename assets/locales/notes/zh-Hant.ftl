@@ -19,13 +19,14 @@ note-one-dash = 短選項 { $flag } 只以一個「-」開頭。
 note-split-flag = { $flag } 中間不能有空格。
 note-needs-flag = 「{ $word }」必須用 { $flag } 指定。
 note-kustomization = 「{ $word }」裡有 kustomization，要用 -k 讀取。
+note-pair = 「{ $verb }」要把 KEY=VALUE 寫成一個詞。冒號是 YAML 的寫法。
 note-separator = 要在容器裡執行的指令必須寫在「--」後面。
 note-no-file = 沒有「{ $word }」這個檔案，但是有「{ $meant }」。
 note-exists = { $object } 已經存在，這個指令不會修改它。要重新建立，請先刪除它。
 note-exists-with-data = { $object } 已經存在，這個指令不會修改它。
 note-which-kind = 有好幾個物件都叫「{ $word }」：{ $objects }。請連同資源類型寫出你要的那一個。
 note-no-kind = 「{ $word }」是名稱，kubectl 還需要它的資源類型。
-note-slash = 「{ $verb }」後面接 Pod 的名稱，或是連在一起的「類型/名稱」。
+note-slash = 「{ $verb }」後面只接 { $kind } 的名稱，或是連在一起的「類型/名稱」。
 note-kind-twice = 「{ $word }」裡已經有資源類型了。
 note-other-kind = 「{ $name }」是 { $kind } 的名稱，不是 { $wanted } 的名稱。
 note-other-namespace = { $object } 在命名空間 { $namespace }，不在 { $asked }。

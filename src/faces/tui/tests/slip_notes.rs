@@ -61,6 +61,19 @@ fn a_second_try_learns_what_is_in_its_way_and_no_object_is_chosen_for_deletion()
 }
 
 #[test]
+fn slips_about_nodes_are_corrected_and_a_line_is_moved_only_once() {
+    let pod = file("cup", &format!("{POD}  envFrom:\n- configMapRef:\n  name: a\n"));
+    let lines = [
+        "kubectl uncordon node node-1",
+        "kubectl label node node-1 room: east",
+        "kubectl taint node node-1 repair=disk:noschedule",
+        &pod.replace("  envFrom", "   envFrom"),
+        "kubectl apply -f cup.yaml",
+    ];
+    assert_snapshot!("slips-about-nodes", transcript(&mut sandbox(), &lines));
+}
+
+#[test]
 fn a_command_that_is_pasted_or_spelt_wrongly_is_corrected() {
     let lines = [
         "kubectl get pods –n shop",

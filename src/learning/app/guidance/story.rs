@@ -119,7 +119,7 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
         let known = &lesson.scenario().spec().wrong;
         // What was done in an earlier step was no try at this one.
         let since = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
-        let present = lesson.mistakes().filter(|(_, it)| it.is_present && Some(it.at) >= since);
+        let present = lesson.mistakes().filter(|(_, it)| it.is_present && Some(it.at) > since);
         let indexes =
             present.filter_map(|(wrong, _)| known.iter().position(|it| it.name == wrong.name));
         parts.extend(indexes.map(|index| Part::Mistake { index }));

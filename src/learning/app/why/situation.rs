@@ -161,6 +161,10 @@ impl<'a> Situation<'a> {
     #[must_use]
     pub fn nothing_to_explain(self, locale: &Locale) -> Option<String> {
         let step = self.step?;
+        if self.lesson.mistakes().any(|(_, it)| it.is_present && it.at > self.since) {
+            return Some(locale.text("why-see-story"));
+        }
+
         let is_told = !secrets::is_puzzle(self.lesson) || self.lesson.has_tried(step);
         let unmet = self.lesson.unmet_text(step).filter(|_| is_told);
         Some(match unmet.map(|it| locale.read(it).trim().replace('`', "")) {

@@ -131,9 +131,12 @@ pub(super) fn guesses(ended: &Ended<'_>, call: &Call) -> Vec<Guess> {
             let finding = Finding::KindTwice { word: next.to_owned() };
             vec![Guess { finding, line: call.line.replacing(index, "") }]
         }
-        (Some(_), None, Some(_), Some((next, name))) if next == index + 1 => {
+        (Some(_), None, Some(implied), Some((next, name))) if next == index + 1 => {
             let line = call.line.replacing_all(index, next, &format!("{word}/{name}"));
-            vec![Guess { finding: Finding::Slash { verb: call.verb.clone() }, line }]
+            vec![Guess {
+                finding: Finding::Slash { verb: call.verb.clone(), kind: implied.name() },
+                line,
+            }]
         }
         (_, None, Some(kind), _) => target(kind, first, index, None),
         (Some(kind), None, None, Some((next, name))) => target(kind, name, next, Some(index)),

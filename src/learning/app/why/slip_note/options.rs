@@ -12,6 +12,7 @@ use super::refused::Guess;
 use super::spelling::misspelt;
 
 const FORMATS: [&str; 4] = ["wide", "yaml", "json", "name"];
+const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 const EXTENSIONS: [&str; 3] = [".yaml", ".yml", ".json"];
 /// Flags that differ by more are two flags.
 const EDITS_MAX: usize = 2;
@@ -21,6 +22,8 @@ pub(super) fn guesses(ended: &Ended<'_>, call: &Call, output: &str) -> Vec<Guess
     found.extend(call.flags.iter().filter_map(|flag| of_flag(call, flag, output)));
     found.extend(of_file(ended, call));
     found.extend(missing_separator(call));
+    found.extend(pair_with_colon(call));
+    found.extend(taint_effect(call));
     found.extend((0..call.operands.len()).rev().find_map(|it| missing_flag(ended, call, it)));
     found
 }
@@ -69,6 +72,31 @@ fn of_flag(call: &Call, flag: &Flag, output: &str) -> Option<Guess> {
         let line = renamed(&meant);
         Some(Guess { finding: Finding::Misspelt { word: flag.name.clone(), meant }, line })
     }
+}
+
+/// `room: east` or `room:east`.
+fn pair_with_colon(call: &Call) -> Option<Guess> {
+    let takes_pairs = matches!(&*call.verb, "label" | "annotate" | "set env");
+    let is_meant = |index: &&usize| {
+        call.line.words[**index].contains(':') && !call.line.words[**index].contains('=')
+    };
+    let index = *call.operands.iter().find(is_meant).filter(|_| takes_pairs)?;
+
+    let (key, value) = call.line.typed(index).split_once(':')?;
+    let last = index + usize::from(value.is_empty() && call.operands.contains(&(index + 1)));
+    let value = if last > index { call.line.typed(last) } else { value };
+    let line = call.line.replacing_all(index, last, &format!("{key}={value}"));
+    Some(Guess { finding: Finding::Pair { verb: call.verb.clone() }, line })
+}
+
+fn taint_effect(call: &Call) -> Option<Guess> {
+    let index = *call.operands.last().filter(|_| call.verb == "taint")?;
+    let (_, typed) = call.line.words[index].rsplit_once(':')?;
+    let in_other_case = EFFECTS.into_iter().find(|it| it.eq_ignore_ascii_case(typed));
+    let meant = in_other_case.or_else(|| closest(typed, EFFECTS)).filter(|it| *it != typed)?;
+
+    let finding = Finding::Misspelt { word: typed.to_owned(), meant: meant.to_owned() };
+    Some(Guess { finding, line: call.line.replacing_end(index, typed, meant) })
 }
 
 fn missing_separator(call: &Call) -> Option<Guess> {

@@ -25,6 +25,28 @@ impl Guess {
         Self { line: hunk.start, finding, hunks: vec![hunk] }
     }
 
+    /// A line may first be moved to where the text parses, and then to where it belongs. Only the
+    /// second is told. Returns whether this guess now includes the `earlier` one.
+    fn absorb(&mut self, earlier: &Self) -> bool {
+        let (Finding::Indent { found, .. } | Finding::IndentTop { found, .. }) = &mut self.finding
+        else {
+            return false;
+        };
+        let (Finding::Indent { found: first, .. } | Finding::IndentTop { found: first, .. }) =
+            &earlier.finding
+        else {
+            return false;
+        };
+        let ([hunk], [before]) = (&mut self.hunks[..], &earlier.hunks[..]) else { return false };
+
+        let is_included = hunk.start == before.start && before.old.len() <= hunk.old.len();
+        if is_included {
+            *found = *first;
+            hunk.old[..before.old.len()].clone_from_slice(&before.old);
+        }
+        is_included
+    }
+
     /// Whether it is a slip whatever else is wrong.
     fn is_evident(&self) -> bool {
         matches!(
@@ -128,7 +150,7 @@ fn in_document(judge: &Judge<'_>, mut text: String) -> (Vec<Guess>, Option<Findi
 
         let next = (found.len() < SLIPS_MAX && text.len() <= GUESSED_DOCUMENT_BYTES_MAX)
             .then(|| best_guess(judge, &text, &judgement));
-        let Some((guess, after)) = next.flatten() else {
+        let Some((mut guess, after)) = next.flatten() else {
             let Some((plain, sure)) = fallback else { break };
             found.truncate(sure);
             found.iter_mut().for_each(|guess| guess.hunks.clear());
@@ -136,6 +158,7 @@ fn in_document(judge: &Judge<'_>, mut text: String) -> (Vec<Guess>, Option<Findi
             return (found, None);
         };
         text = Hunk::apply_all(&guess.hunks, &text);
+        found.pop_if(|earlier| guess.absorb(earlier));
         found.push(guess);
         judgement = after;
     }
