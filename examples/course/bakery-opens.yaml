@@ -7,6 +7,7 @@ spec:
   minutes: 5
   cluster: {nodes: [{name: node, count: 2}]}
   images: [acme/bakery]
+  failures: [closed-by-mistake]
   load:
   - {name: customers, target: "http://bakery.default", rate: 1}
   steps:

@@ -7,6 +7,7 @@ spec:
   minutes: 5
   cluster: {nodes: [{name: node, count: 2}]}
   images: [acme/bakery]
+  failures: [closed-by-mistake]
   load:
   - {name: customers, target: "http://bakery.default", rate: 1}
   manifests: [bakery.yaml]
@@ -23,6 +24,7 @@ spec:
     solution: [kubectl scale deployment bakery --replicas=3]
   - setup: [fault wrong-port service/bakery, wait 5s]
     say: A colleague has just changed something, and customers get errors. Repair the shop.
+    notes: Most people restart the Pods first. Let them, and then ask which port the log names.
     picture: {puzzle: true}
     goal:
       title: The customers get their bread again

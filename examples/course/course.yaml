@@ -7,7 +7,7 @@ notes: Plan a break between the two chapters.
 chapters:
 - title: Opening day
   about: Go from one Pod to a shop that customers can reach.
-  lessons: [first-pod, first-manifest, bakery-opens]
+  lessons: [bakery-welcome, first-pod, first-manifest, bakery-opens]
 - title: Bad days
   about: Repair a Service, and find out what a second master is worth.
   notes: Let the room vote on the two masters before anybody goes on.
@@ -22,6 +22,13 @@ images:
     log: [{text: the bakery listens on port 8080}]
     listen: [{port: 8080, routes: [{path: "*", body: "Fresh bread\n"}]}]
     signals: {TERM: {exit: 0}}
+
+failures:
+- name: closed-by-mistake
+  title: Somebody closes the bakery
+  say: ${name} is scaled to zero.
+  run: ["kubectl scale ${workload} --replicas=0"]
+  undo: ["kubectl scale ${workload} --replicas=${replicas}"]
 
 terms:
 - name: blast-radius

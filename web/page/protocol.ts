@@ -232,6 +232,7 @@ export type Desk = {
 
 export type DeskGroup = {
   meaning: Meaning;
+  notes: Node[];
   people: DeskPerson[];
   place: string;
   reason: string;

@@ -46,7 +46,7 @@ fn check_size(log: LogVersion, seat: &Seat, upload: &Upload) -> Result<(), Refus
 impl Class {
     #[must_use]
     pub fn has_lesson(&self, lesson: &ClassLesson) -> bool {
-        self.lessons.iter().any(|known| known.scenario.text == lesson.scenario.text)
+        self.lessons.iter().any(|known| known.text() == lesson.text())
     }
 
     pub(super) fn check_open(&self, now: u64) -> Result<(), Refusal> {

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use podlab_model::yaml;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, paper};
+use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, notes, paper};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
 /// What a seat has in place of an expression that is withheld.
@@ -44,7 +44,8 @@ impl TryFrom<String> for ClassLesson {
     fn try_from(text: String) -> Result<Self, String> {
         let scenario = load_stored("lesson.yaml", &text).map_err(|error| error.to_string())?;
         // `vary` has the answers of all papers, so a handout is made from the first.
-        let text = paper::Source::varied(&scenario).map_or(text, |papers| papers.text(0));
+        let text = paper::Source::varied(&scenario)
+            .map_or_else(|| scenario.text.to_string(), |papers| papers.text(0));
         let document =
             yaml::read("lesson.yaml", &text).map_err(|error| error.message)?.swap_remove(0).value;
         Ok(Self { scenario, document })
@@ -53,7 +54,7 @@ impl TryFrom<String> for ClassLesson {
 
 impl From<ClassLesson> for String {
     fn from(lesson: ClassLesson) -> Self {
-        lesson.scenario.text.to_string()
+        lesson.text().to_owned()
     }
 }
 
@@ -61,6 +62,11 @@ impl ClassLesson {
     #[must_use]
     pub fn name(&self) -> &str {
         self.scenario.name()
+    }
+
+    /// With the notes for the trainer, so it is not for a seat.
+    pub(super) fn text(&self) -> &str {
+        notes::text_with_notes(&self.scenario)
     }
 
     #[must_use]

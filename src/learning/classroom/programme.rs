@@ -129,7 +129,7 @@ impl Class {
     #[must_use]
     pub fn gives(&self, lesson: &ClassLesson) -> bool {
         let given = self.lesson_named(lesson.name()).filter(|index| self.offers(*index));
-        given.is_some_and(|index| self.lessons[index].scenario.text == lesson.scenario.text)
+        given.is_some_and(|index| self.lessons[index].text() == lesson.text())
     }
 
     /// Whether a lesson is an exam whose answers the teacher has not released.

@@ -52,7 +52,7 @@ impl Class {
         let removed = self.removed.iter().filter(|(_, version)| *version > request.since);
         let watched = self.teachers.get(&request.client).and_then(|teacher| teacher.watched);
         let lessons = (self.lessons_version > request.since)
-            .then(|| self.lessons.iter().map(|lesson| lesson.scenario.text.to_string()).collect());
+            .then(|| self.lessons.iter().map(|lesson| lesson.text().to_owned()).collect());
         let code = self.settings.code.clone();
 
         TeacherView {

@@ -57,6 +57,22 @@ pub fn is_experiment(scenario: &Scenario) -> bool {
     is_stepless(scenario) || has_entries && !has_task(spec) && excess(&spec.timeline).is_none()
 }
 
+/// Whether it is a lesson with nothing to solve, such as an introduction. Hints or answers show
+/// that a goal was meant.
+#[must_use]
+pub fn is_only_read(scenario: &Scenario) -> bool {
+    let spec = &scenario.format;
+    let has_help = !spec.solutions.is_empty()
+        || !spec.wrong.is_empty()
+        || spec.steps.iter().any(|step| !step.hints.is_empty());
+    !spec.steps.is_empty() && !has_task(spec) && !has_help && !is_experiment(scenario)
+}
+
+/// Whether it is to have goals, solutions and a debrief.
+pub(crate) fn is_to_solve(scenario: &Scenario) -> bool {
+    !is_experiment(scenario) && !is_only_read(scenario)
+}
+
 fn has_task(spec: &ScenarioSpec) -> bool {
     spec.pages.is_some()
         || spec.assessment.is_some()

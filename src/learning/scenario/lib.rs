@@ -7,7 +7,7 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`text`], [`load`](mod@load) with `load_failure` and
+//! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`notes`], [`text`], [`load`](mod@load) with `load_failure` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
 //! [`timeline`] with [`schedule`], [`experiment`] with [`visitors`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
@@ -51,6 +51,7 @@ mod load_failure;
 pub mod markdown;
 mod mistakes;
 pub mod mutation;
+pub mod notes;
 mod origins;
 pub mod own_files;
 pub mod pages;

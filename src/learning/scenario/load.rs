@@ -22,7 +22,9 @@ use super::load_failure::{Complaint, Flaw, LoadFailure};
 use super::origins::{Origins, SourceText, set_ups};
 use super::paper::Vary;
 use super::scenario::Scenario;
-use super::{board, borrowed_image, bundle, experiment, exported_manifest, pages, size, spec};
+use super::{
+    board, borrowed_image, bundle, experiment, exported_manifest, notes, pages, size, spec,
+};
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
 ///
@@ -205,6 +207,7 @@ fn scenario(
     origins: Origins,
     document: &Value,
 ) -> Result<Scenario, LoadFailure> {
+    let without_notes = notes::removed_from(document);
     let document = &*first_paper(&origins, document)?;
     let mut file: ScenarioFile = from_value(with_node_pools(document))
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
@@ -228,7 +231,17 @@ fn scenario(
     if let Some(Misfit { pointer, message }) = host::misfit(&played.spec) {
         return Err(Flaw { pointer, message, hint: None }.located(&origins));
     }
-    Ok(Scenario::new(source, Arc::new(origins), played, file.spec))
+    let Some(shared) = without_notes else {
+        return Ok(Scenario::new(source, Arc::new(origins), played, file.spec));
+    };
+
+    // An attempt has only this text, so `vary` has to fit it too.
+    first_paper(&origins, &shared)?;
+    let text = yaml::write(&shared);
+    let (shared, _) = only_document(&source.file, &text, documents(&source.file, &text)?)?;
+    let mut scenario = Scenario::new(shared, Arc::new(origins), played, file.spec);
+    scenario.text_with_notes = Some(source.text);
+    Ok(scenario)
 }
 
 /// The document with `nodes: 3` written out as one pool of three nodes.

@@ -42,8 +42,11 @@ const OWN_INVOCATIONS: u64 = podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 pub struct Scenario {
     /// The file name in error messages.
     pub source: Arc<str>,
-    /// The text of the file, with the files beside it that it names.
+    /// The text of the file, with the files beside it that it names, and without the notes for the
+    /// trainer.
     pub text: Arc<str>,
+    /// `None` if no step has notes.
+    pub(super) text_with_notes: Option<Arc<str>>,
     /// What is played. A program may edit it first, for example to change the cluster.
     pub file: Arc<ScenarioFile>,
     /// All that the text says, including the fields that `file` lacks.
@@ -86,6 +89,7 @@ impl Scenario {
             teaching: Arc::new(Teaching::new(&format)),
             source: source.file,
             text: source.text,
+            text_with_notes: None,
             file: Arc::new(file),
             spans: source.spans,
             origins,

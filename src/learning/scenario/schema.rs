@@ -92,8 +92,10 @@ fn allow_files(definitions: &mut Value) {
         files["additionalProperties"] = text_or_file.clone();
     }
 
-    let image = &mut definitions["ScenarioSpec"]["properties"]["images"]["items"];
-    *image = json!({"anyOf": [{"type": "string"}, image.take()]});
+    for shared in ["images", "failures"] {
+        let entry = &mut definitions["ScenarioSpec"]["properties"][shared]["items"];
+        *entry = json!({"anyOf": [{"type": "string"}, entry.take()]});
+    }
 
     let forms = definitions["Text"]["anyOf"].as_array_mut().expect("a text has several forms");
     for keyword in ["properties", "patternProperties"] {

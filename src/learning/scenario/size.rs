@@ -15,6 +15,7 @@ use podlab_model::yaml;
 use super::language_tag::translation;
 use super::load::{LoadError, read};
 use super::load_failure::{Flaw, LoadFailure};
+use super::notes::text_with_notes;
 use super::scenario::Scenario;
 use super::text::Text;
 
@@ -89,7 +90,8 @@ impl SmallSize {
     }
 
     fn derive_from(&self, full: &Scenario) -> Result<Scenario, LoadError> {
-        let mut documents = yaml::read(&full.source, &full.text).expect("it was read before");
+        let mut documents =
+            yaml::read(&full.source, text_with_notes(full)).expect("it was read before");
         let mut document = documents.swap_remove(0).value;
 
         let spec = &mut document["spec"];

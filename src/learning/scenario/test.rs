@@ -7,7 +7,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 
 use super::catch_up::CatchUp;
-use super::experiment::is_stepless;
+use super::experiment::{is_only_read, is_stepless};
 use super::goal::{Breakdown, LookedAt, Part, looked_at};
 use super::history::history;
 use super::host::RunningHost;
@@ -103,6 +103,11 @@ fn test_one_paper(scenario: &Arc<Scenario>, seed: u64, explain: Explain<'_>) -> 
             return report;
         }
     };
+    if is_only_read(scenario) {
+        add("only read".into(), check_reading(start));
+        return report;
+    }
+
     add("unsolved while nothing is done".into(), check_unsolved(start.clone()));
     if let Some(outcome) = check_step_solutions(&start) {
         add("steps can be skipped".into(), outcome);
@@ -156,6 +161,14 @@ pub fn check_lint(scenario: &Scenario) -> Result<String, String> {
             }))
         }
     }
+}
+
+fn check_reading(mut run: Run) -> Result<String, String> {
+    if run.lesson().is_sandbox() {
+        let trouble = troubles(run.lesson()).first().cloned();
+        return trouble.map_or(Ok("it is a sandbox, which has no end".into()), Err);
+    }
+    check_solution(&mut run).map(|_| "it has no goal, and can be read to its end".into())
 }
 
 fn check_unsolved(mut run: Run) -> Result<String, String> {

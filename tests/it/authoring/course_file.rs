@@ -61,7 +61,7 @@ fn enter(app: &mut App, command: &str, seconds: u64) {
 #[test]
 fn the_example_of_the_guide_passes() {
     let folder = Folder::with(&[]);
-    assert_eq!(folder.podlab("lint examples/course"), "3 files, nothing wrong\n[exit 0]");
+    assert_eq!(folder.podlab("lint examples/course"), "4 files, nothing wrong\n[exit 0]");
 
     let line = sweep(
         "run examples/course/bakery-port.yaml --solution",
@@ -83,15 +83,15 @@ fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later(
     let mut app = example_at_home();
     history::keep(&mut app, Box::new(|| 1_800_000_000), None).unwrap();
     let home = press(&mut app, "");
-    assert_has(&home, &["Keep the bakery open", "Opening day", "Bad days", "0 of 5 solved"]);
+    assert_has(&home, &["Keep the bakery open", "Opening day", "Bad days", "0 of 6 solved"]);
     assert!(!home.contains("CKA") && !home.contains("Your lessons"), "{home}");
 
-    assert_shows(&mut app, "down down enter", "Start two copies");
+    assert_shows(&mut app, "down down down enter", "Start two copies");
     assert_shows(&mut app, "; 'docs blast radius | head -3' enter", "All that stops working");
     enter(&mut app, "create deployment bakery --image=acme/bakery:1 --replicas=2", 15);
     enter(&mut app, "expose deployment bakery --port=80 --target-port=8080", 40);
     app.go_home();
-    assert_shows(&mut app, "", "1 of 5 solved");
+    assert_shows(&mut app, "", "1 of 6 solved");
 
     history::keep(&mut app, Box::new(|| 1_800_000_000 + 7 * 86_400), None).unwrap();
     assert_shows(&mut app, "r", "Open a branch");

@@ -3,6 +3,7 @@
 use podlab::classroom::class::Class;
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_tui::app::web::{Occasion, Page};
 use serde_json::{Value, json};
 
 use super::workshop::{Room, TEACHER};
@@ -19,7 +20,7 @@ fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
     room.does(ada, "", "morning rush");
     room.does(ada, "ctrl-o", "Keep the bakery open");
     room.does(ada, "esc ; 'delete deployment bakery' enter", "deleted");
-    for secret in ["--replicas=3", "Let the room vote", "Open a branch"] {
+    for secret in ["--replicas=3", "Let the room vote", "Open a branch", "restart the Pods first"] {
         assert!(!room.received.borrow().contains(secret), "{secret}");
     }
 
@@ -32,6 +33,39 @@ fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
     room.until(|apps| !apps[ada].has_unsent_inputs());
     let results = room.server.page("Results", "results.csv");
     assert!(results.contains("step 1: skipped to catch up"), "{results}");
+}
+
+#[slow]
+#[test]
+fn an_introduction_is_read_to_its_end_lowers_no_grade_and_only_the_teacher_gets_its_notes() {
+    let mut room = Room::with(&["examples/course"]);
+    let ada = room.join("Ada");
+    room.does(ada, "", "sells its bread");
+    room.does(TEACHER, "", "Ada +working");
+    let teacher = &mut room.apps[TEACHER];
+    let mut page = Page::open(teacher);
+    let desk = json!(page.update(teacher, Occasion::Other))["desk"].take();
+    for notes in [&desk["notes"], &desk["groups"][0]["notes"]] {
+        assert!(notes.to_string().contains("what woke them up"), "{desk}");
+    }
+    page.close(teacher);
+
+    room.does(ada, "enter", "your machines");
+    room.does(ada, "enter", "Solved");
+    room.does(TEACHER, "", "Ada +(finished|done)");
+    room.does(TEACHER, "n", "Nobody gets any bread");
+    room.does(TEACHER, "end up enter", "Ada .*bakery-port");
+    room.does(ada, "", "morning rush");
+    room.does(ada, "; 'scale deployment bakery --replicas=3' enter", "scaled");
+    room.until(|apps| apps[ada].session().unwrap().lesson().current() == 1);
+    room.until(|apps| !apps[ada].has_unsent_inputs());
+
+    let grades = room.server.page("Results", "grades.csv");
+    assert!(grades.contains("bakery (0 %)") && grades.contains("Ada,,,,50,50,"), "{grades}");
+    let wall = room.server.page("Projector", "");
+    for text in [&*room.received.borrow(), &*room.saved.borrow(), &wall] {
+        assert!(!text.contains("what woke them up"));
+    }
 }
 
 #[test]

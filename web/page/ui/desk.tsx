@@ -164,18 +164,22 @@ function Programme({ lessons, notes }: { lessons: DeskLesson[]; notes: Node[] })
               <span class="unseen"> {title}</span>
             </Action>
             {steps.length > 0 && <Steps counts={steps} />}
-            {isPresent && notes.length > 0 && (
-              <details open>
-                <summary>{text("trainersNotes")}</summary>
-                <div class="prose">
-                  <Markup nodes={notes} />
-                </div>
-              </details>
-            )}
+            {isPresent && <Notes notes={notes} isOpen />}
           </div>
         </>
       ))}
     </nav>
+  );
+}
+
+function Notes({ notes, isOpen }: { notes: Node[]; isOpen?: boolean }) {
+  return notes.length === 0 ? null : (
+    <details open={isOpen}>
+      <summary>{text("trainersNotes")}</summary>
+      <div class="prose">
+        <Markup nodes={notes} />
+      </div>
+    </details>
   );
 }
 
@@ -194,7 +198,7 @@ function Steps({ counts }: { counts: number[] }) {
   );
 }
 
-function Group({ group: { place, reason, meaning, people }, rows }: { group: DeskGroup; rows: number }) {
+function Group({ group: { place, reason, meaning, notes, people }, rows }: { group: DeskGroup; rows: number }) {
   const [isOpen, setOpen] = useState(false);
   const marks = people.filter(({ isMarked }) => isMarked).length;
   const kept = Math.max(rows, people.filter(({ state }) => state.meaning === "bad").length);
@@ -216,6 +220,7 @@ function Group({ group: { place, reason, meaning, people }, rows }: { group: Des
           {withCode(reason)} <small>{place}</small>
         </h2>
       </div>
+      <Notes notes={notes} />
       <ul>
         {people.slice(0, folds && !isOpen ? kept : undefined).map((person) => (
           <Person key={person.seat} person={person} />

@@ -174,7 +174,9 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
         names => programme::lessons(names)?,
     };
 
-    let texts = scenarios.iter().map(|scenario| scenario.text.to_string());
+    let texts = scenarios
+        .iter()
+        .map(|scenario| podlab_scenario::notes::text_with_notes(scenario).to_string());
     texts.map(|text| ClassLesson::try_from(text).map(Arc::new).map_err(Failure::input)).collect()
 }
 

@@ -8,6 +8,7 @@ use podlab_classroom::guests;
 use podlab_classroom::protocol::SeatId;
 use podlab_classroom::teacher_client::{Need, Pages};
 use podlab_engine::{Sort, SortedMap, SortedSet};
+use podlab_scenario::notes;
 
 use super::room_answers::RoomAnswers;
 use super::situation::{Place, Situation};
@@ -18,7 +19,7 @@ use crate::symbols::Meaning;
 use crate::web::command::{Button, Command};
 use crate::web::content::Remark;
 use crate::web::markdown::Reader;
-use crate::web::markup::Node;
+use crate::web::markup::{Node, Tag};
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Desk {
@@ -63,6 +64,8 @@ struct DeskGroup {
     /// What holds them up. Backticks mark code.
     reason: String,
     meaning: Meaning,
+    /// The trainer's notes on their step.
+    notes: Vec<Node>,
     people: Vec<DeskPerson>,
 }
 
@@ -122,7 +125,7 @@ impl Desk {
     }
 }
 
-/// The summary of the class's lesson, and the trainer's notes on its chapter and on the course.
+/// The summary of the class's lesson, and the trainer's notes on its chapter, the course and its steps.
 fn notes(context: &Context<'_>, teacher: &Teacher) -> Vec<Node> {
     let client = &teacher.client;
     let Some(lesson) = client.lessons.get(client.class.lesson) else { return Vec::new() };
@@ -131,11 +134,12 @@ fn notes(context: &Context<'_>, teacher: &Teacher) -> Vec<Node> {
 
     let texts =
         [Some(&lesson.spec().summary), chapter.map(|it| &it.notes), course.map(|it| &it.notes)];
-    texts
-        .into_iter()
-        .flatten()
-        .flat_map(|it| Reader::inert(context).read(context.read(it)))
-        .collect()
+    let read = |text| Reader::inert(context).read(context.read(text));
+    let of_steps = (0..lesson.spec().steps.len()).filter_map(|step| {
+        let label = Tag::Strong.with_text(&format!("{} {}", context.text("lesson-step"), step + 1));
+        Some([vec![Tag::P.around(vec![label])], read(notes::of_step(lesson, step)?)].concat())
+    });
+    texts.into_iter().flatten().map(read).chain(of_steps).flatten().collect()
 }
 
 fn absent(teacher: &Teacher) -> Vec<String> {
@@ -269,6 +273,10 @@ fn group(
             is_marked: teacher.marked.contains(&it.id),
         }
     });
+    let notes = match (common, first.lesson) {
+        (Common::Work { place: Some(place), .. }, Some(it)) => notes::of_step(it, place.step),
+        _ => None,
+    };
     DeskGroup {
         place: Vec::from_iter(place).join(" · "),
         reason: match common {
@@ -279,6 +287,7 @@ fn group(
             Common::Away => context.text("class-group-away"),
         },
         meaning: first.state(locale).meaning,
+        notes: notes.map_or_else(Vec::new, |it| Reader::inert(context).read(context.read(it))),
         people: people.collect(),
     }
 }

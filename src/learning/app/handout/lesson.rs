@@ -98,6 +98,7 @@ impl Article<'_> {
         let mut html = format!("<h2>{} {}</h2>\n", writer.word("lesson-step"), index + 1);
         html += &self.figure(index, "handout-picture-of-step");
         html += &writer.prose(&step.say);
+        html.extend(self.notes.map(|notes| notes.for_trainer(index)));
 
         if let Some(asked) = Asked::of(self.lesson, index, self.walk.seed) {
             let room = writer.room("handout-reason", LINES_FOR_REASON);
@@ -207,7 +208,7 @@ impl Article<'_> {
             }
             None => html += &writer.room("handout-notes", LINES_FOR_TASK),
         }
-        html.extend(self.notes.map(|notes| notes.explanation(step)));
+        html.extend(self.notes.map(|notes| notes.for_trainer(index) + &notes.explanation(step)));
         format!("<section class=\"task\">\n{html}</section>\n")
     }
 

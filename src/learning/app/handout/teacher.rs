@@ -5,7 +5,7 @@ use podlab_scenario::format::{self, WAIT_FOR_STEP};
 use podlab_scenario::spec::{Hint, ScenarioSpec, Step};
 use podlab_scenario::teaching::{Asked, Teaching};
 use podlab_scenario::typed_solution::typed;
-use podlab_scenario::{Command, GoalState};
+use podlab_scenario::{Command, GoalState, notes};
 
 use super::html::{escaped, listing};
 use super::walkthrough::{Walkthrough, is_change};
@@ -67,6 +67,12 @@ impl<'n> Notes<'n> {
                 self.note("handout-answer-key", &format!("<ol class=\"key\">{answers}</ol>"))
             }
         }
+    }
+
+    /// What the author tells the trainer about a step.
+    pub(super) fn for_trainer(self, step: usize) -> String {
+        let notes = notes::of_step(self.walk.run.scenario(), step).map(|it| self.writer.prose(it));
+        self.note("handout-trainer-notes", &notes.unwrap_or_default())
     }
 
     pub(super) fn explanation(self, step: &Step) -> String {

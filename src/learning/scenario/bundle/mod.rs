@@ -3,13 +3,13 @@
 //! **Invariants.** The text of the result names no file, and depends neither on where the folder is
 //! nor on how its files were saved. A lesson that names no file keeps its text.
 //!
-//! Reading order: this file, `story`, `images`, `files`, `manifests`, `kustomize`, `chart`.
+//! Reading order: this file, `story`, `shared`, `files`, `manifests`, `kustomize`, `chart`.
 
 mod chart;
 mod files;
-mod images;
 mod kustomize;
 mod manifests;
+mod shared;
 mod story;
 #[cfg(test)]
 mod tests;
@@ -21,7 +21,7 @@ use podlab_kubectl::file_content;
 use podlab_model::limits::BUNDLE_BYTES;
 use podlab_model::{suggest, text, yaml};
 
-use crate::course;
+use crate::course::{self, file::Shared};
 use crate::folder::{self, Folder, FolderError, FolderProblem};
 use crate::lint::finding::{Finding, path_of};
 use crate::load::{self, LoadError};
@@ -29,8 +29,8 @@ use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, SourceText, items, set_ups};
 use crate::scenario::Scenario;
 
-pub(crate) use images::with_shared_images;
 pub(crate) use manifests::ManifestSource;
+pub(crate) use shared::with_shared;
 
 /// Loads the lesson at `path` with the files beside it. [`Scenario::text`] needs none of them.
 ///
@@ -92,7 +92,9 @@ pub(crate) fn include(
     let mut bundler = Bundler { folder, lesson, moved: SortedMap::new(), bytes_read: None };
 
     bundler.story(document)?;
-    bundler.images(document)?;
+    for kind in Shared::ALL {
+        bundler.shared(document, kind)?;
+    }
     for set_up in set_ups(document) {
         bundler.files(document, &format!("{set_up}/files"))?;
         bundler.manifests(document, &format!("{set_up}/manifests"))?;

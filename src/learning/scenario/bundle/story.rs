@@ -99,7 +99,7 @@ impl Bundler<'_> {
 fn long_texts(document: &Value) -> Vec<String> {
     let mut texts = vec!["/spec/debrief".to_owned()];
     for step in items(document, "/spec/steps") {
-        let fields = ["say", "predict/because", "task/explanation"];
+        let fields = ["say", "notes", "predict/because", "task/explanation"];
         texts.extend(fields.map(|field| format!("{step}/{field}")));
 
         for hint in items(document, &format!("{step}/hints")) {

@@ -1,11 +1,13 @@
 //! Checks an author's course beyond its types: its names lead somewhere, and its cards can be drawn.
 
+use std::sync::Arc;
+
 use serde_json::Value;
 
 use podlab_engine::SortedSet;
 use podlab_model::yaml::span::pointer_of_field;
 
-use super::file::{CourseFile, Part};
+use super::file::{CourseFile, Part, Shared};
 use super::{Course, CourseFolder};
 use crate::catalog;
 use crate::draw::card::{Card, Content};
@@ -47,12 +49,36 @@ pub fn lint(folder: &Folder) -> Vec<Finding> {
         !lessons.iter().any(|lesson| *lesson.source == *it.file && catalog::has(lesson))
     });
 
+    findings.extend(unused_failures(folder, course, &[&lessons[..], &unlisted].concat()));
+
     for lesson in unlisted {
         let message = "no chapter has this lesson, so learners do not get it".to_owned();
         let unlisted = at_name(&lesson, message, "add its name to `lessons` in course.yaml");
         findings.push(Finding { severity: Severity::Warning, ..Finding::of_load_error(unlisted) });
     }
     findings
+}
+
+/// A warning for each failure of the course that neither a lesson nor a card takes.
+fn unused_failures(folder: &Folder, course: &Course, lessons: &[Arc<Scenario>]) -> Vec<Finding> {
+    let file = match CourseFile::read(folder) {
+        Ok(file) => file,
+        Err(error) => return vec![Finding::of_load_error(error)],
+    };
+
+    let written = course.failures.iter().zip(file.root.items(Shared::Failures.list()));
+    let unused = written.filter(|(failure, part)| {
+        let of_cards = course.cards.iter().filter_map(|it| it["setup"]["failures"].as_array());
+        !lessons.iter().any(|lesson| lesson.format.failures.contains(failure))
+            && !of_cards.flatten().any(|taken| *taken == part.value)
+    });
+    let warnings = unused.map(|(failure, part)| {
+        let message = "no lesson takes this failure".to_owned();
+        let hint = format!("write `failures: [{}]` in the `spec` of a lesson", failure.name);
+        let error = part.error("/name", message, Some(hint));
+        Finding { severity: Severity::Warning, ..Finding::of_load_error(error) }
+    });
+    warnings.collect()
 }
 
 pub(super) fn at_name(lesson: &Scenario, message: String, hint: &str) -> LoadFailure {
@@ -71,7 +97,7 @@ pub(super) fn chapters(file: &CourseFile, course: &Course) -> Result<(), LoadFai
     ))
 }
 
-/// Terms and cards have names of their own, and what they refer to exists.
+/// Terms, cards and failures have names of their own, and what they refer to exists.
 pub(super) fn names(file: &CourseFile, course: &Course) -> Result<(), LoadFailure> {
     let cards = file.parts("/cards")?;
     let mut terms = Vec::new();
@@ -86,6 +112,7 @@ pub(super) fn names(file: &CourseFile, course: &Course) -> Result<(), LoadFailur
     // The history of the review knows a card by its name alone.
     are_free(&cards, Card::all().iter().map(|card| card.name.clone()).collect())?;
     are_free(&terms, SortedSet::new())?;
+    are_free(&file.root.items(Shared::Failures.list()), SortedSet::new())?;
 
     let lessons = Vec::from_iter(course.lessons());
     let entries = Vec::from_iter(course.glossary().entries().map(|entry| entry.name.as_str()));

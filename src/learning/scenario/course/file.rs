@@ -34,6 +34,25 @@ pub(crate) struct Part {
     pub(crate) value: Value,
 }
 
+/// What a course describes once, and its lessons take by name.
+#[derive(Clone, Copy)]
+pub(crate) enum Shared {
+    Images,
+    Failures,
+}
+
+impl Shared {
+    pub(crate) const ALL: [Self; 2] = [Self::Images, Self::Failures];
+
+    /// The pointer of its list, in a course and in the `spec` of a lesson.
+    pub(crate) fn list(self) -> &'static str {
+        match self {
+            Self::Images => "/images",
+            Self::Failures => "/failures",
+        }
+    }
+}
+
 /// Whether a folder is a course. A lesson or a manifest may be called `course.yaml` too.
 #[must_use]
 pub fn is_in(folder: &Folder) -> bool {
@@ -50,7 +69,7 @@ pub fn is_meant(folder: &Folder) -> bool {
     !is_in(folder) && folder.text(FILE_NAME).is_ok_and(|text| !text.lines().any(is_typed))
 }
 
-/// The folder of a lesson that may take images from the course in another.
+/// The folder of a lesson that may take images and failures from the course in another.
 #[must_use]
 pub fn lesson_folder(mut folder: Folder, course: &Folder) -> Folder {
     folder.course = Some(Arc::new(course.clone()));
@@ -113,28 +132,28 @@ impl CourseFile {
         self.parts(list)?.iter().map(Part::decode).collect()
     }
 
-    /// The images with this name, or with this name and tag, after those that they borrow from.
-    pub(crate) fn images_named(&self, name: &str) -> Vec<Part> {
+    /// The entries with this name, or with this name and tag, after the images that they borrow from.
+    pub(crate) fn named(&self, kind: Shared, name: &str) -> Vec<Part> {
         let mut wanted = vec![name.to_owned()];
         let mut found = Vec::new();
-        for image in self.root.items("/images").into_iter().rev() {
-            if names_of(&image.value).iter().any(|name| wanted.contains(name)) {
-                wanted.extend(image.value["from"].as_str().map(str::to_owned));
-                found.insert(0, image);
+        for entry in self.root.items(kind.list()).into_iter().rev() {
+            if names_of(&entry.value).iter().any(|name| wanted.contains(name)) {
+                wanted.extend(entry.value["from"].as_str().map(str::to_owned));
+                found.insert(0, entry);
             }
         }
         found
     }
 
-    pub(crate) fn image_names(&self) -> Vec<String> {
-        self.root.items("/images").iter().flat_map(|image| names_of(&image.value)).collect()
+    pub(crate) fn names(&self, kind: Shared) -> Vec<String> {
+        self.root.items(kind.list()).iter().flat_map(|entry| names_of(&entry.value)).collect()
     }
 }
 
-/// The name of an image, alone and with each of its tags.
-fn names_of(image: &Value) -> Vec<String> {
-    let Some(name) = image["name"].as_str() else { return Vec::new() };
-    let tags = image["tags"].as_array().into_iter().flatten().filter_map(Value::as_str);
+/// The name of an entry, alone and with each tag that it has as an image.
+fn names_of(entry: &Value) -> Vec<String> {
+    let Some(name) = entry["name"].as_str() else { return Vec::new() };
+    let tags = entry["tags"].as_array().into_iter().flatten().filter_map(Value::as_str);
     tags.map(|tag| format!("{name}:{tag}")).chain([name.to_owned()]).collect()
 }
 

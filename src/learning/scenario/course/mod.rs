@@ -15,6 +15,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::draw::card::Card;
+use super::failure::Failure;
 use super::format::{ApiVersion, Image};
 use super::glossary::Glossary;
 use super::text::Text;
@@ -41,6 +42,9 @@ pub struct Course {
     /// A lesson takes one by naming it among its own `images`.
     #[serde(default)]
     pub images: Vec<Image>,
+    /// A lesson takes one by naming it among its own `failures`.
+    #[serde(default)]
+    failures: Vec<Failure>,
     /// Entries of the reference, and the paths of files with more.
     #[serde(default)]
     terms: Vec<Value>,

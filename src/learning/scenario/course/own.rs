@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::file::{CourseFile, FILE_NAME, Part, lesson_folder};
+use super::file::{CourseFile, FILE_NAME, Part, Shared, lesson_folder};
 use super::{Course, check};
-use crate::bundle::{lesson_paths, parent, unreadable, with_shared_images};
+use crate::bundle::{lesson_paths, parent, unreadable, with_shared};
 use crate::catalog;
 use crate::draw::card::Card;
 use crate::folder::Folder;
@@ -129,6 +129,7 @@ impl Course {
             if reader == Reader::Seat { Vec::new() } else { self.cards.clone() }.into();
         // Each lesson and card holds those that it needs.
         document.as_object_mut()?.remove("images");
+        document.as_object_mut()?.remove("failures");
 
         if reader != Reader::Trainer {
             document.as_object_mut()?.remove("notes");
@@ -157,9 +158,12 @@ impl Course {
         let mut cards = Vec::new();
         course.cards.clear();
         for mut part in file.parts("/cards")? {
-            let images = with_shared_images(part.items("/setup/images"), Some(file))?;
-            if let Some(Value::Array(list)) = part.value.pointer_mut("/setup/images") {
-                *list = images.into_iter().map(|image| image.value).collect();
+            for kind in Shared::ALL {
+                let pointer = format!("/setup{}", kind.list());
+                let entries = with_shared(kind, part.items(&pointer), Some(file))?;
+                if let Some(Value::Array(list)) = part.value.pointer_mut(&pointer) {
+                    *list = entries.into_iter().map(|entry| entry.value).collect();
+                }
             }
             cards.push(check::card(&part)?);
             course.cards.push(part.value);

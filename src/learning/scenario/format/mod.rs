@@ -111,7 +111,8 @@ pub struct ScenarioSpec {
     /// What is broken on purpose at its end, as reasons of `podlab why -o json`.
     #[serde(default)]
     pub leaves: Vec<String>,
-    /// Failures of its own for the list of `? x`, the word `fault` and `podlab break`.
+    /// Failures of its own for the list of `? x`, the word `fault` and `podlab break`. A name
+    /// alone is a failure of the course.
     #[serde(default)]
     pub failures: Vec<crate::failure::Failure>,
     /// The machines.
@@ -266,6 +267,9 @@ pub struct Step {
     /// A piece of each command of this step that is meant to fail. The prompt goes on after these.
     #[serde(default)]
     pub fails: Vec<String>,
+    /// For the trainer, in Markdown. No learner gets them.
+    #[serde(default)]
+    pub notes: Text,
 }
 
 /// A step of an assessment.

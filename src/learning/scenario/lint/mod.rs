@@ -22,7 +22,7 @@ use podlab_model::suggest;
 use podlab_model::yaml::Place;
 
 use super::assessment::AssessmentKind;
-use super::experiment::{is_experiment, is_stepless};
+use super::experiment::{is_stepless, is_to_solve};
 use super::folder::Folder;
 use super::language_tag::LanguageTag;
 use super::load;
@@ -291,8 +291,10 @@ impl<'s> Lint<'s> {
         let scenario = self.scenario;
         let steps = &scenario.spec().steps;
         let has_task = steps.iter().any(|step| step.goal.is_some() || self.is_exam_question(step));
-        if !has_task && !is_experiment(scenario) && !self.gaps.touch("/spec/steps") {
-            let hint = "give at least one step a goal".to_owned();
+        if !has_task && is_to_solve(scenario) && !self.gaps.touch("/spec/steps") {
+            let hint = "give at least one step a goal; a lesson that is only read has steps \
+                without hints, and neither solutions nor wrong answers"
+                .to_owned();
             self.error("/spec/steps", "nothing has to be done in this scenario", hint);
         }
 
@@ -362,7 +364,7 @@ impl<'s> Lint<'s> {
     fn answers(&mut self) {
         let scenario = self.scenario;
         let spec = scenario.spec();
-        let has_task = !is_experiment(scenario);
+        let has_task = is_to_solve(scenario);
         if spec.solutions.is_empty() && has_task {
             self.error(
                 "/spec/solutions",

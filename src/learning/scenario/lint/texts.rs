@@ -5,8 +5,9 @@ use podlab_engine::SortedSet;
 
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
-use crate::experiment::is_experiment;
+use crate::experiment::is_to_solve;
 use crate::language_tag::{LanguageTag, translation};
+use crate::notes;
 use crate::spec::Hint;
 use crate::teaching::Teaching;
 use crate::text::{Language, Text};
@@ -29,7 +30,7 @@ impl Lint<'_> {
         self.text("/spec/title", &spec.title, true);
         self.text("/spec/summary", &spec.summary, false);
         self.text("/spec/debrief", &spec.debrief, false);
-        if spec.debrief.is_empty() && !is_experiment(scenario) && !self.is_gap("/spec/debrief") {
+        if spec.debrief.is_empty() && is_to_solve(scenario) && !self.is_gap("/spec/debrief") {
             let hint = "say what to take home and where to look at it once more".to_owned();
             self.warning("/spec", "there is no debrief", hint);
         }
@@ -64,11 +65,22 @@ impl Lint<'_> {
             for (number, hint) in step.hints.iter().enumerate() {
                 self.hint(&format!("{at}/hints/{number}"), number, hint);
             }
+            if let Some(notes) = notes::of_step(scenario, index) {
+                self.notes(&format!("{at}/notes"), notes);
+            }
         }
 
         for (index, wrong) in spec.wrong.iter().enumerate() {
             self.text(&format!("/spec/wrong/{index}/because"), &wrong.because, true);
         }
+    }
+
+    /// No learner reads them, so they need no translation and may use any term.
+    fn notes(&mut self, at: &str, notes: &Text) {
+        let (prose, languages) = (self.prose.len(), self.text_languages.len());
+        self.text(at, notes, false);
+        self.prose.truncate(prose);
+        self.text_languages.truncate(languages);
     }
 
     fn hint(&mut self, at: &str, tier: usize, hint: &Hint) {

@@ -6,6 +6,7 @@ mod teachers_part;
 
 use podlab_engine::SimDuration;
 use podlab_scenario::class_exam::lacks_answers;
+use podlab_scenario::experiment::is_only_read;
 use podlab_scenario::teaching::{self, Teaching};
 use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
 use serde::{Deserialize, Serialize};
@@ -187,8 +188,8 @@ impl Grade {
             lesson: session.scenario().name().to_owned(),
             sha256,
             seed: header.seed,
-            // A lesson without goals is never solved.
-            solved: !goals.is_empty()
+            // Without goals, only a lesson that was read to its end is solved.
+            solved: (!goals.is_empty() || is_only_read(session.scenario()) && lesson.is_finished())
                 && goals.iter().all(|goal| goal.result == GoalResult::Reached),
             finished: lesson.is_finished(),
             points: score.points.saturating_sub(teachers.points),
