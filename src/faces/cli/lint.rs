@@ -12,6 +12,7 @@ use podlab_scenario::Scenario;
 use podlab_scenario::course::{self, Course};
 use podlab_scenario::killercoda::Converted;
 use podlab_scenario::lint::course::{Placed, lint_course, misspelt_needs, unknown_reviews};
+use podlab_scenario::lint::story::warning;
 use podlab_scenario::lint::{Finding, Severity};
 use podlab_scenario::teaching::Teaching;
 
@@ -32,7 +33,14 @@ pub(crate) fn lint(args: &Paths, out: &mut Console<'_>) -> Result<u8, Failure> {
     let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
     for (number, lesson) in (1..).zip(&lessons) {
         let _progress = out.progress(Doing::Scenario { number, count: lessons.len() })?;
-        findings.extend(lesson.lint());
+        let mut found = lesson.lint();
+        found.extend(typos_in_story(lesson));
+        // What lessons take from their course would be found once for each.
+        found.retain(|new| {
+            !new.file.ends_with(course::FILE_NAME)
+                || findings.iter().all(|old| old.to_string() != new.to_string())
+        });
+        findings.append(&mut found);
     }
     for folder in course_folder::all_in(&args.paths)? {
         // A lesson that does not load has its finding already.
@@ -64,6 +72,13 @@ pub(crate) fn lint(args: &Paths, out: &mut Console<'_>) -> Result<u8, Failure> {
     Ok(if findings.iter().any(is_error) { BAD_INPUT } else { 0 })
 }
 
+/// The crate of the other lints does not know which code of a story is a command.
+fn typos_in_story(file: &LessonFile) -> Vec<Finding> {
+    // One that does not load has its finding already.
+    let Ok(lesson) = file.try_load() else { return Vec::new() };
+    podlab_fuzz::story::typos(&lesson).iter().map(|flaw| flaw.warning(&lesson)).collect()
+}
+
 /// The entries of `leaves` that *why* never gives. The crate of the other lints does not know *why*.
 fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
     // One that does not load has its finding already.
@@ -78,15 +93,11 @@ fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
 
     let reasons = Teaching::of(&lesson).leaves.iter().enumerate();
     let findings = reasons.filter(|(_, reason)| !is_known(reason)).map(|(index, reason)| {
-        let place = lesson.spans.nearest(&format!("/spec/leaves/{index}")).value.start;
+        let message = format!("{reason} is not one of the reasons that `why` gives");
         Finding {
             severity: Severity::Error,
-            file: lesson.source.to_string(),
-            line: place.line,
-            column: place.column,
-            path: format!("spec.leaves[{index}]"),
-            message: format!("{reason} is not one of the reasons that `why` gives"),
             hint: Some("`podlab why -o json` prints the `reason` of each finding".to_owned()),
+            ..warning(&lesson, &format!("/spec/leaves/{index}"), "", message)
         }
     });
     findings.collect()

@@ -111,8 +111,9 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<
             continue;
         }
 
-        all_passed &=
-            test_one(&scenario, Vec::new(), args, out)? && clumsy.test(&scenario, args, out)?;
+        all_passed &= test_one(&scenario, Vec::new(), args, out)?
+            && clumsy.test_story(&scenario, &written, args, out)?
+                & clumsy.test(&scenario, args, out)?;
     }
 
     all_passed &= !pages.has_failure;

@@ -1,9 +1,11 @@
-//! `podlab test --clumsy`: lets the clumsy learner play a scenario, and prints its dead ends.
+//! The checks of `podlab test` that only warn without `--strict`: the commands of the story, and the
+//! dead ends of the clumsy learner.
 
 use std::io::Write;
 use std::sync::Arc;
 
 use podlab_fuzz::clumsy::{self, Outcome};
+use podlab_fuzz::story;
 use podlab_scenario::Scenario;
 use serde_json::json;
 
@@ -16,9 +18,16 @@ pub(crate) struct Clumsy {
     /// Also play as a learner who slips in every step, once for each seed, and warn of dead ends.
     #[arg(long)]
     clumsy: bool,
-    /// Like --clumsy, but a dead end fails the test.
+    /// Like --clumsy, but a dead end or a story's command that cannot work fails the test.
     #[arg(long)]
     strict: bool,
+}
+
+/// The outcome of one check.
+struct Warned {
+    check: String,
+    detail: String,
+    warnings: Vec<String>,
 }
 
 impl Clumsy {
@@ -35,37 +44,66 @@ impl Clumsy {
         for seed in (0..seeds).map(|more| args.seed.wrapping_add(more)) {
             let outcome = clumsy::play(scenario, seed).map_err(Failure::input)?;
             let Some(Outcome { slips, undone, findings }) = outcome else { break };
-            let passed = findings.is_empty() || !self.strict;
-            has_passed &= passed;
-
-            let check = format!("clumsy learner {seed}");
             let noun = if slips == 1 { "slip" } else { "slips" };
-            let detail = format!("{slips} {noun}, {undone} repaired by undo");
-            let warnings = Vec::from_iter(findings.iter().map(ToString::to_string));
-            match args.files.output {
-                Format::Text if warnings.is_empty() => writeln!(out, "  ok    {check}  {detail}")?,
-                Format::Text => {
-                    let sign = if passed { "warn" } else { "FAIL" };
-                    for warning in warnings {
-                        writeln!(
-                            out,
-                            "  {sign}  {check}  {}",
-                            warning.replace('\n', "\n        ")
-                        )?;
-                    }
-                }
-                Format::Json => {
-                    let line = json!({
-                        "scenario": scenario.name(),
-                        "check": check,
-                        "passed": passed,
-                        "detail": detail,
-                        "warnings": warnings,
-                    });
-                    writeln!(out, "{line}")?;
-                }
-            }
+            let warned = Warned {
+                check: format!("clumsy learner {seed}"),
+                detail: format!("{slips} {noun}, {undone} repaired by undo"),
+                warnings: findings.iter().map(ToString::to_string).collect(),
+            };
+            has_passed &= self.print(scenario, warned, args, out)?;
         }
         Ok(has_passed)
+    }
+
+    /// Prints nothing if all commands can work. `written` is the scenario in its full size.
+    pub(crate) fn test_story(
+        self,
+        scenario: &Arc<Scenario>,
+        written: &Scenario,
+        args: &Test,
+        out: &mut dyn Write,
+    ) -> Result<bool, Failure> {
+        let flaws = story::flaws(scenario, args.seed).map_err(Failure::input)?;
+        if flaws.is_empty() {
+            return Ok(true);
+        }
+
+        let warned = Warned {
+            check: "story".to_owned(),
+            detail: "there are commands that cannot work".to_owned(),
+            warnings: flaws.iter().map(|flaw| flaw.warning(written).to_string()).collect(),
+        };
+        self.print(scenario, warned, args, out)
+    }
+
+    /// Returns whether the check passes.
+    fn print(
+        self,
+        scenario: &Scenario,
+        Warned { check, detail, warnings }: Warned,
+        args: &Test,
+        out: &mut dyn Write,
+    ) -> Result<bool, Failure> {
+        let passed = warnings.is_empty() || !self.strict;
+        match args.files.output {
+            Format::Text if warnings.is_empty() => writeln!(out, "  ok    {check}  {detail}")?,
+            Format::Text => {
+                let sign = if passed { "warn" } else { "FAIL" };
+                for warning in warnings {
+                    writeln!(out, "  {sign}  {check}  {}", warning.replace('\n', "\n        "))?;
+                }
+            }
+            Format::Json => {
+                let line = json!({
+                    "scenario": scenario.name(),
+                    "check": check,
+                    "passed": passed,
+                    "detail": detail,
+                    "warnings": warnings,
+                });
+                writeln!(out, "{line}")?;
+            }
+        }
+        Ok(passed)
     }
 }

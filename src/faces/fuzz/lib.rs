@@ -9,6 +9,7 @@
 //! [`numbers`]; what is checked: [`invariants`], [`settling`]; then [`mod@shrink`].
 //!
 //! [`clumsy`] is seeded too, but looks for the dead ends of a lesson, for `podlab test`.
+//! [`story`] looks for the commands of a lesson that cannot work.
 
 mod choice;
 pub mod clumsy;
@@ -19,6 +20,7 @@ mod player;
 mod settling;
 mod shrink;
 mod step;
+pub mod story;
 mod template;
 mod trial;
 

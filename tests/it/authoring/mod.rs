@@ -11,6 +11,7 @@ mod languages;
 mod playing;
 mod shorthand;
 mod steps;
+mod story_commands;
 mod trainer;
 
 use std::ffi::OsString;

@@ -24,3 +24,4 @@ pub mod tabs;
 pub mod task;
 pub mod unmet;
 pub mod waits;
+pub mod written_commands;

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
+use podlab_kubectl::commands::is_name;
 use podlab_scenario::markdown::CodeBlock;
+use podlab_scenario::script::meant_program;
 
 use super::here_document::here_document_end;
 
@@ -118,6 +120,18 @@ pub(super) fn suggestion(command: &str) -> String {
 pub fn is_command(line: &str) -> bool {
     let mut words = words_from_program(line);
     words.next().is_some_and(|program| PROGRAMS.contains(&program)) && words.next().is_some()
+}
+
+/// Whether it would be a command, but for a slip in the name of its program.
+pub(super) fn is_misspelt_command(line: &str) -> bool {
+    let meant = line.split_once(' ').and_then(|(first, _)| meant_program(first));
+    meant.is_some_and(|it| PROGRAMS.contains(&it) || TOOLS.contains(&it))
+        && looks_like_command(line)
+}
+
+/// Whether it begins with a verb of kubectl, before which the prompt needs no `kubectl`.
+pub(super) fn is_bare_verb(line: &str) -> bool {
+    line.split(' ').next().is_some_and(|it| is_name(it) && !TOOLS.contains(&it))
 }
 
 fn begins_with_tool(line: &str) -> bool {

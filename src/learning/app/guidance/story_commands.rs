@@ -20,7 +20,7 @@ use crate::state::command_line;
 use crate::state::terminals::Terminals;
 
 /// A block of code that begins with one of these is not meant for the node of the block before.
-const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
+pub(super) const OF_WORKSTATION: [&str; 7] = ["kubectl", "k", "helm", "ssh", "scp", "dcim", "docs"];
 
 /// The exit codes after ctrl-c and ctrl-z, with which a learner ends what has worked.
 const STOPPED_BY_KEY: [u8; 2] = [130, 148];

@@ -1,7 +1,7 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
 //! Reading order: [`finding`], `texts`, `commands`, `timeline`, `manifests`, `needs`, `references`, `names`, `goals`.
-//! [`course`] checks several lessons together.
+//! [`course`] checks several lessons together, and [`story`] one command that a text shows.
 
 mod commands;
 pub mod course;
@@ -13,6 +13,7 @@ mod names;
 mod needs;
 mod numbered_answers;
 mod references;
+pub mod story;
 mod texts;
 mod timeline;
 

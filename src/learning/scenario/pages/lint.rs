@@ -16,14 +16,11 @@ use crate::folder;
 use crate::lint::{Finding, Severity, kubectl_typo};
 use crate::scenario::Scenario;
 use crate::script::{
-    Outline, layers, meant_among, meant_program, meant_resource, outline_of, script_in,
+    Outline, layers, meant_among, meant_program, misspelt_type, outline_of, script_in,
 };
 
 /// The programs whose arguments may be addresses to download.
 const DOWNLOADERS: [&str; 6] = ["curl", "wget", "kubectl", "k", "helm", "git"];
-/// The verbs of kubectl whose first argument is a resource type.
-const VERBS_WITH_TYPE: [&str; 9] =
-    ["get", "describe", "delete", "edit", "explain", "label", "annotate", "patch", "scale"];
 
 pub(crate) fn lint(scenario: &Scenario, pages: &Pages) -> Vec<Finding> {
     let cluster = scenario.boot(1).map_err(|error| error.to_string()).and_then(|mut cluster| {
@@ -155,7 +152,9 @@ impl Lint<'_> {
         let Some(start) = words.iter().position(is_downloader).filter(may_wrap) else { return };
         let words = &words[start..];
 
-        let typo = kubectl_typo(words).filter(|_| start == 0).or_else(|| self.misspelt_type(words));
+        let typo = kubectl_typo(words)
+            .filter(|_| start == 0)
+            .or_else(|| misspelt_type(self.scenario, words));
         if let Some(message) = typo.filter(|message| self.named.insert(message.clone())) {
             self.add(Severity::Warning, file, line, message, "");
         }
@@ -192,19 +191,6 @@ impl Lint<'_> {
             ),
         };
         self.add(Severity::Warning, file, line, message, &hint);
-    }
-
-    /// The message for a command like `kubectl get podz`.
-    fn misspelt_type(&self, words: &[Option<&str>]) -> Option<String> {
-        let [Some("kubectl" | "k"), arguments @ ..] = words else { return None };
-        let verb =
-            arguments.iter().position(|it| it.is_some_and(|it| VERBS_WITH_TYPE.contains(&it)))?;
-        let word = (*arguments.get(verb + 1)?)?.split('/').next()?;
-
-        // A CustomResourceDefinition of the scenario may have such a name.
-        let is_defined = self.scenario.text.contains(&format!(": {word}"));
-        let meant = meant_resource(word).filter(|_| !is_defined)?;
-        Some(format!("Kubernetes has no resource type \"{word}\"; did you mean {meant}?"))
     }
 
     /// Names the downloads that no call shows, such as one whose address is in a variable.

@@ -28,7 +28,8 @@ pub use reader::ScriptReader;
 pub(crate) use reader::{calls_in, outline_of};
 pub use selection::PodSelection;
 pub(crate) use simple::{WAIT_GOAL_TIMEOUT, parse_option, to_bash};
-pub(crate) use typo::{meant_among, meant_program, meant_resource};
+pub use typo::meant_program;
+pub(crate) use typo::{meant_among, misspelt_type};
 pub(crate) use wrappers::{layers, script_in};
 
 pub(crate) use podlab_cluster::workstation::AS_ADMINISTRATOR;
