@@ -32,7 +32,7 @@ failures:
   title: The tea is spilt
   target: cluster
   say: The settings are gone.
-  run: [kubectl delete configmap settings]
+  run: [kubectl delete configmap settings -n default]
 ";
 
 fn course_with(course: &str, failures: &str) -> Folder {

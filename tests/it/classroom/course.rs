@@ -6,6 +6,7 @@ use podlab_classroom::event::{Event, LogVersion};
 use podlab_tui::app::web::{Occasion, Page};
 use serde_json::{Value, json};
 
+use super::server::NO_FIRST_LESSON;
 use super::workshop::{Room, TEACHER};
 use crate::harness::slow;
 
@@ -38,10 +39,10 @@ fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
 #[slow]
 #[test]
 fn an_introduction_is_read_to_its_end_lowers_no_grade_and_only_the_teacher_gets_its_notes() {
-    let mut room = Room::with(&["examples/course"]);
+    let mut room = Room::with(&[NO_FIRST_LESSON, "examples/course"]);
     let ada = room.join("Ada");
     room.does(ada, "", "sells its bread");
-    room.does(TEACHER, "", "Ada +working");
+    room.does(TEACHER, "", "Ada +working +1/2");
     let teacher = &mut room.apps[TEACHER];
     let mut page = Page::open(teacher);
     let desk = json!(page.update(teacher, Occasion::Other))["desk"].take();
@@ -52,12 +53,13 @@ fn an_introduction_is_read_to_its_end_lowers_no_grade_and_only_the_teacher_gets_
 
     room.does(ada, "enter", "your machines");
     room.does(ada, "enter", "Solved");
-    room.does(TEACHER, "", "Ada +(finished|done)");
+    room.does(TEACHER, "", "Ada +finished");
     room.does(TEACHER, "n", "Nobody gets any bread");
     room.does(TEACHER, "end up enter", "Ada .*bakery-port");
     room.does(ada, "", "morning rush");
     room.does(ada, "; 'scale deployment bakery --replicas=3' enter", "scaled");
     room.until(|apps| apps[ada].session().unwrap().lesson().current() == 1);
+    room.does(ada, "'get namespaces' enter", "kube-public");
     room.until(|apps| !apps[ada].has_unsent_inputs());
 
     let grades = room.server.page("Results", "grades.csv");
