@@ -367,9 +367,9 @@ spec:
     - en: "The volume still refers to its old claim, so that nobody gets the data by accident."
       zh-Hant: "PV 還指著舊的 PVC，免得別人意外拿到資料。"
       zh-Hans: PV 还指向旧的 PVC，以免别人意外拿到数据。
-    - en: "Remove `spec.claimRef` from the volume, or point it at the new claim."
-      zh-Hant: "移除 PV 的 `spec.claimRef`，或讓它指向新的 PVC。"
-      zh-Hans: 移除 PV 的 `spec.claimRef`，或让它指向新的 PVC。
+    - en: "Remove `spec.claimRef` from the volume. To point it at the new claim instead, also remove its `uid`."
+      zh-Hant: "移除 PV 的 `spec.claimRef`。若要改成指向新的 PVC，還得刪掉其中的 `uid`。"
+      zh-Hans: 移除 PV 的 `spec.claimRef`。如果要改为指向新的 PVC，还得删掉其中的 `uid`。
     - en: "Type `kubectl apply -f legal.yaml`, then `kubectl patch pv archive -p '{\"spec\":{\"claimRef\":null}}'`"
       zh-Hant: "輸入 `kubectl apply -f legal.yaml`，再輸入 `kubectl patch pv archive -p '{\"spec\":{\"claimRef\":null}}'`"
       zh-Hans: "输入 `kubectl apply -f legal.yaml`，再输入 `kubectl patch pv archive -p '{\"spec\":{\"claimRef\":null}}'`"

@@ -584,9 +584,10 @@ spec:
     - en: "`rollout undo` returns to the template before the present one."
       zh-Hant: "`rollout undo` 會回到前一份範本。"
       zh-Hans: "`rollout undo` 会回到上一份模板。"
-    - en: Run it only once. A second undo would undo the first.
-      zh-Hant: 只要執行一次。再執行一次，就會把第一次的回滾取消。
-      zh-Hans: 只需执行一次。再执行一次，就会撤销第一次的回滚。
+    - en: >-
+        Run it only once, since a second undo would undo the first. `--to-revision=1` goes back further.
+      zh-Hant: 只要執行一次。再執行一次，就會把第一次的回滾取消。`--to-revision=1` 可以回到更早的版本。
+      zh-Hans: 只需执行一次。再执行一次，就会撤销第一次的回滚。`--to-revision=1` 可以回到更早的版本。
     - en: Run `kubectl rollout undo deployment shop`.
       zh-Hant: 執行 `kubectl rollout undo deployment shop`。
       zh-Hans: 执行 `kubectl rollout undo deployment shop`。

@@ -125,7 +125,7 @@ pub fn evident_reach(session: &Session) -> Option<Reach> {
     is_evident.then_some(Reach::Setback)
 }
 
-/// Goes back, and keeps the files that were written since. `None` if there is nothing to go back
+/// Goes back, and keeps the files written and the hints taken since. `None` if there is nothing to go back
 /// to, and in an assessment.
 pub fn undo(session: &mut Session, reach: Reach, redos: &mut Redos) -> Option<Undone> {
     if session.lesson.assessment().is_some() {
@@ -158,6 +158,7 @@ pub fn undo(session: &mut Session, reach: Reach, redos: &mut Redos) -> Option<Un
     };
     let undone = change.map_or(Undone::Waiting, |change| take_back(session, change));
     written_files::carry_over(session, &left, &earlier);
+    super::help::carry_over(session, &left);
     redos.push(left, session);
     Some(undone)
 }

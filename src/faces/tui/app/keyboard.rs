@@ -42,6 +42,8 @@ pub(super) struct KeyState {
     /// Whether the learner has chosen something with the arrows or the mouse since the last
     /// command. Until then no key deletes or breaks the selection.
     pub(super) has_chosen: bool,
+    /// Whether the last key has left the sheet open. A `?` then begins the next key, as in `? + ? +`.
+    has_kept_sheet: bool,
     /// The step whose first view has been shown.
     staged_step: Option<usize>,
 }
@@ -54,8 +56,10 @@ pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     let front = ui.stack.front().name();
     let is_on_sheet = ui.preferences.keyboard == Keyboard::Sheet;
     let is_in_program = ui.context(front).is_in_program();
+    let has_kept_sheet = std::mem::take(&mut ui.keys.has_kept_sheet) && is_on_sheet;
 
     match (key.code, key.modifiers.ctrl) {
+        (KeyCode::Char('?' | '？'), false) if has_kept_sheet => {}
         (KeyCode::Esc, _) | (KeyCode::Char(']'), true) if is_on_sheet => press(ui, &Action::Prompt),
         (KeyCode::Function(1), _) | (KeyCode::Char(']'), true) => show_keys(ui),
         _ if is_in_program => dispatch_key(ui, key),
@@ -162,6 +166,7 @@ fn on_sheet(ui: &mut Ui, key: &KeyEvent) {
     };
 
     press(ui, action.as_ref().unwrap_or(&Action::Prompt));
+    ui.keys.has_kept_sheet = ui.preferences.keyboard == Keyboard::Sheet;
     if action.is_none() {
         if ui.context(ScreenName::Prompt).is_in_program() {
             return dispatch_key(ui, key);

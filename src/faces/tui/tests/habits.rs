@@ -195,3 +195,23 @@ fn the_listing_to_be_copied_comes_into_view_with_the_editor() {
     assert!(!learner.screen().contains("colour: amber"));
     assert!(learner.press("'nano a.yaml' enter wait:1s").contains("colour: amber"));
 }
+
+#[test]
+fn a_hint_outlasts_an_undo_of_the_command_before_it() {
+    let mut learner = Learner::at("typos", LARGE);
+    learner.run("kubectl create namespace tea");
+    learner.press("alt-h");
+    learner.run("undo");
+    assert_eq!(learner.session().lesson().hints_taken(), 1);
+    assert!(learner.screen().contains("Hint 1"));
+}
+
+#[test]
+fn a_key_for_time_can_be_repeated_with_its_question_mark() {
+    let [with, without] = ["? + ? + ? +", "? + + +"].map(|keys| {
+        let mut learner = Learner::at("typos", LARGE);
+        learner.press(keys);
+        learner.session().pace().speed()
+    });
+    assert_eq!(with, without);
+}

@@ -139,6 +139,10 @@ fn refused_manifest(ended: &Ended<'_>) -> Vec<Remark> {
     }
 
     let mut found = slips(ended.cluster, ended.during.clone());
+    // What stands in the way of a file need not stand in that of an edit.
+    if !ended.names_file() {
+        found.iter_mut().for_each(|slip| slip.obstacle = None);
+    }
     // A request above its limit is what the server sees of a forgotten unit.
     let units = quantity::in_files(ended, &ended.sent_files());
     if !units.is_empty() {

@@ -215,9 +215,12 @@ impl Target<'_> {
         let other = related.find(|key| cluster.object(key).is_some())?;
 
         let name = self.key.name.to_string();
+        let verb = self.call.verb.split(' ').next();
+        let is_change = matches!(verb, Some("edit" | "patch" | "set" | "scale"));
         let line = match self.kind_index {
-            // Who has typed `pod` wants a Pod, and must not be told to delete its Deployment.
-            Some(_) if self.key.kind == Kind::Pod => {
+            // Who has typed `pod` wants a Pod, and must not be told to delete its Deployment. But a
+            // Pod is changed through its workload.
+            Some(_) if self.key.kind == Kind::Pod && !is_change => {
                 self.renamed(neighbours.iter().find(|it| it.starts_with(&format!("{name}-")))?)
             }
             Some(first) => self.call.line.replacing_all(first, self.index, &other.to_string()),

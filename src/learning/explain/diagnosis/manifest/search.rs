@@ -47,6 +47,17 @@ impl Guess {
         is_included
     }
 
+    /// Whether it removes a dash that the `earlier` guess has added, or the other way round.
+    fn takes_back(&self, earlier: &Self) -> bool {
+        let is_item =
+            |lines: &[String]| lines.first().is_some_and(|it| it.trim_start().starts_with("- "));
+        let toggled = |guess: &Self| {
+            let hunk = guess.hunks.first()?;
+            (is_item(&hunk.old) != is_item(&hunk.new)).then_some(hunk.start)
+        };
+        toggled(self).is_some_and(|line| toggled(earlier) == Some(line))
+    }
+
     /// Whether it is a slip whatever else is wrong.
     fn is_evident(&self) -> bool {
         matches!(
@@ -150,7 +161,8 @@ fn in_document(judge: &Judge<'_>, mut text: String) -> (Vec<Guess>, Option<Findi
 
         let next = (found.len() < SLIPS_MAX && text.len() <= GUESSED_DOCUMENT_BYTES_MAX)
             .then(|| best_guess(judge, &text, &judgement));
-        let Some((mut guess, after)) = next.flatten() else {
+        let next = next.flatten().filter(|(guess, _)| !found.iter().any(|it| guess.takes_back(it)));
+        let Some((mut guess, after)) = next else {
             let Some((plain, sure)) = fallback else { break };
             found.truncate(sure);
             found.iter_mut().for_each(|guess| guess.hunks.clear());
