@@ -9,6 +9,7 @@ use podlab_engine::Seed;
 use super::draw::shuffle;
 use super::format;
 use super::lesson::Lesson;
+use super::markdown::{Document, Node};
 use super::scenario::Scenario;
 use super::spec::Predict;
 use super::step_progress::{Answer, StepProgress};
@@ -141,8 +142,16 @@ pub fn counts_why(lesson: &Lesson) -> bool {
     let task = lesson.step().filter(|step| is_in_story && step.goal.is_some());
     let Some(story) = task.map(|step| step.say.get(Language::English)) else { return false };
 
-    let is_invited =
-        ["`why", "    why", "`? w`", "`esc w`"].iter().any(|words| story.contains(words));
+    let asks_why = |code: &str| {
+        matches!(code, "? w" | "esc w") || code.split_whitespace().next() == Some("why")
+    };
+    let is_invited = Document::parse(story).descendants().any(|node| match node {
+        Node::Code(code) => asks_why(code),
+        Node::CodeBlock(block) => {
+            block.code.lines().any(|it| asks_why(it.trim_start_matches("$ ")))
+        }
+        _ => false,
+    });
     !is_invited && !lesson.steps()[lesson.current()].has_asked_why
 }
 

@@ -215,3 +215,17 @@ fn a_key_for_time_can_be_repeated_with_its_question_mark() {
     });
     assert_eq!(with, without);
 }
+
+#[test]
+fn why_is_free_wherever_the_story_writes_it_as_code() {
+    for (say, is_free) in [
+        ("Ask:\n\n```sh\nwhy pod/cup\n```", true),
+        ("Ask:\n\n    why", true),
+        ("Press `? w`.", true),
+        ("Find out why, and see `why-not`.", false),
+    ] {
+        let text = LESSON.replace("say: Make cake.", &format!("say: {say:?}"));
+        let learner = Learner::of(load("tea.yaml", &text).unwrap().into(), LARGE);
+        assert_eq!(podlab_app::why::costs_hint(learner.session()), !is_free, "{say}");
+    }
+}
