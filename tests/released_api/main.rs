@@ -4,8 +4,8 @@
 //! It imports every name, builds every struct and variant from its fields, matches every enum,
 //! calls every function with its released signature, implements every trait, and asks for every
 //! trait that a type had. So a new field, a new variant or a changed signature is a compile error
-//! here, as it would be for a user. Mend the library then, and not this program; CONTRIBUTING says
-//! how.
+//! here, as it would be for a user. Mend the library then, and not this program;
+//! `docs/contributing/library.md` says how.
 //!
 //! `generate.py` has written the modules. Only the paths in `unnamed` are podlab's own and may be
 //! edited: it has the types that released functions return, but that `podlab::` has no name for.

@@ -1,4 +1,4 @@
-// Starts the page. CONTRIBUTING.md says what is where.
+// Starts the page. docs/contributing/web-page.md says what is where.
 
 import "./styles/index.css";
 import { effect } from "@preact/signals";

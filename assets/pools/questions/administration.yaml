@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Administration". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Administration". docs/contributing/content.md has their form.
 
 - maps: [KCNA/fundamentals/administration]
   review: [quorum]

@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Community and collaboration". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Community and collaboration". docs/contributing/content.md has their form.
 
 - maps: [KCNA/cloud-native-architecture/community]
   topic: incubating

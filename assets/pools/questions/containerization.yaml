@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Containerization". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Containerization". docs/contributing/content.md has their form.
 
 - maps: [KCNA/fundamentals/containerization]
   review: [one-roof]

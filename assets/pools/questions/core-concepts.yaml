@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Core concepts". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Core concepts". docs/contributing/content.md has their form.
 
 - maps: [KCNA/fundamentals/core-concepts]
   review: [hello-pod, one-roof]

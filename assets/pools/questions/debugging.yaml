@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Debugging". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Debugging". docs/contributing/content.md has their form.
 
 - maps: [KCNA/cloud-native-delivery/debugging]
   review: [crash-loop]

@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Application delivery". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Application delivery". docs/contributing/content.md has their form.
 
 - maps: [KCNA/cloud-native-delivery/delivery]
   review: [gitops]

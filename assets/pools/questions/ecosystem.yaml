@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Ecosystem and principles". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Ecosystem and principles". docs/contributing/content.md has their form.
 
 - maps: [KCNA/cloud-native-architecture/ecosystem]
   topic: service mesh

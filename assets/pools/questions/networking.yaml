@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Networking". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Networking". docs/contributing/content.md has their form.
 
 - maps: [KCNA/container-orchestration/networking]
   review: [service]

@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Observability". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Observability". docs/contributing/content.md has their form.
 
 - maps: [KCNA/cloud-native-architecture/observability]
   review: [on-call]

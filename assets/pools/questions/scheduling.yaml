@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Scheduling". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Scheduling". docs/contributing/content.md has their form.
 
 - maps: [KCNA/fundamentals/scheduling]
   review: [pending-cpu]

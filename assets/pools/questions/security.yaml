@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Security". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Security". docs/contributing/content.md has their form.
 
 - maps: [KCNA/container-orchestration/security]
   review: [newline]

@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Storage". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Storage". docs/contributing/content.md has their form.
 
 - maps: [KCNA/container-orchestration/storage]
   review: [volume]

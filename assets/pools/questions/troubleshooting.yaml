@@ -1,4 +1,4 @@
-# Questions on the KCNA's competency "Troubleshooting". CONTRIBUTING.md has their form.
+# Questions on the KCNA's competency "Troubleshooting". docs/contributing/content.md has their form.
 
 - maps: [KCNA/container-orchestration/troubleshooting]
   review: [crash-loop]

@@ -203,7 +203,7 @@ fn attempts_are_graded_unasked_and_the_results_need_no_replay() {
 }
 
 #[test]
-#[ignore = "a measurement; see CONTRIBUTING.md"]
+#[ignore = "a measurement; see docs/contributing/tests.md"]
 fn results_of_a_large_class() {
     open_results(3_000);
 }
@@ -291,7 +291,7 @@ fn attempts_that_arrive_together_are_graded_on_all_cores() {
 }
 
 #[test]
-#[ignore = "a measurement; see CONTRIBUTING.md"]
+#[ignore = "a measurement; see docs/contributing/tests.md"]
 #[expect(clippy::print_stderr, reason = "the measurement is for the person who runs it")]
 fn three_hundred_attempts_arrive_together() {
     let folder = tempfile::tempdir().unwrap();
