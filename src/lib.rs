@@ -1,5 +1,25 @@
 //! podlab: a Kubernetes cluster in your terminal that you may break.
 //!
+//! It simulates a whole cluster, from etcd to the processes in its containers, in one program and
+//! on a simulated clock. This page is the map of the repository.
+//!
+//! # The main subjects
+//! `podlab run EXPERIMENT` prints what happens, and `podlab play LESSON` teaches it. Code is below
+//! `src/`, tests are below `tests/it/`, and the pages that explain it are in `docs/how-it-works/`.
+//!
+//! | subject | experiment | lesson | code | tests | page |
+//! |---|---|---|---|---|---|
+//! | a Pod stays Pending | `pending-pod` | `pending-cpu` | `components/scheduler/plugins`, `components/scheduler/failure.rs` | `lab/catalogue.rs`, and the unit tests beside the code | `scheduler.md` |
+//! | a Pod gets SIGTERM | `pod-shutdown` | `sigterm` | `components/kubelet/container/kill.rs`, `machine/kernel/signals.rs` | `node/termination.rs`, `shell/pid_one.rs` | `termination.md` |
+//! | a Service finds its Pods | `broken-service` | `service` | `components/controllers/endpointslice`, `components/network/proxy` | `network/services.rs` | `network.md` |
+//! | a volume keeps or loses data | `lost-volume` | `volume` | `components/controllers/volume_binder`, `components/kubelet/volume`, `components/storage` | `volumes/survival.rs` | `storage.md` |
+//! | a quota refuses a Pod | `full-quota` | `quota` | `api/apiserver/admission/resource_quota.rs` | `controllers/quotas.rs` | `quotas.md` |
+//! | masters fail over | `master-failover` | `ha-masters` | `api/etcd/raft`, `api/client/leader_election.rs` | `ha.rs` | `failover.md` |
+//! | a node loses power | `bad-day` | `worker-dies` | `components/controllers/node_lifecycle`, `components/controllers/taint_eviction.rs` | `controllers/node_lifecycle.rs` | |
+//!
+//! `learning/lab` causes these failures and measures what they cost. `scenarios/`, `assets/` and
+//! `tests/` each have a `README.md` that says what is in them.
+//!
 //! # Using the library
 //! Load a [scenario](scenario::Scenario), open a [session](session::Session) with a seed, give it
 //! commands, and let simulated time pass:

@@ -25,11 +25,13 @@ mod browser;
 mod chinese;
 /// A class: server, seats, teacher and databases.
 mod classroom;
-/// Smoke tests of a whole cluster.
+/// The dead ends that `podlab test --clumsy` finds.
 mod clumsy;
+/// Smoke tests of a whole cluster.
 mod cluster;
 /// Control-plane nodes from inside: ssh, etcd members, certificates, upgrades.
 mod control_plane;
+/// A control plane that is broken by its files.
 mod control_plane_files;
 /// The controllers, against an API server alone and in a whole cluster.
 mod controllers;
@@ -41,12 +43,13 @@ mod etcdctl;
 mod exam_scoring;
 /// `fastStart` against the ordinary start.
 mod fast_start;
+/// `--fetch`, and the downloads that commands ask for.
 mod fetch;
-/// `podlab fuzz`, and some of its seeds.
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
 /// Exams with hosts and questions, their results and drills.
 mod full_exam;
+/// `podlab fuzz`, and some of its seeds.
 mod fuzz;
 /// How the work of the simulation grows with the cluster.
 mod growth;
@@ -58,6 +61,7 @@ mod ha;
 mod hall;
 /// Lessons as pages to print.
 mod handout;
+/// What the tests share.
 mod harness;
 /// Images, and the programs and files in containers.
 mod images;
@@ -69,6 +73,7 @@ mod incidents;
 mod interleaving;
 /// Invariants under random commands and faults.
 mod invariants;
+/// Scenarios in Killercoda's format.
 mod killercoda;
 /// Clusters that are made with kubeadm.
 mod kubeadm;
@@ -76,8 +81,9 @@ mod kubeadm;
 mod kubectl;
 /// The kubelet in a whole cluster.
 mod kubelet;
-/// What only clusters of many nodes and Pods do.
+/// The failures of the lab, their accounts and protections, and experiments.
 mod lab;
+/// What only clusters of many nodes and Pods do.
 mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;
@@ -99,8 +105,9 @@ mod node_files;
 mod one_kubectl;
 /// What the program prints: streams, escape sequences, tables.
 mod output;
-/// Owners, orphans and the garbage collector.
+/// `--files` and `save`: the learner's own folder.
 mod own_files;
+/// Owners, orphans and the garbage collector.
 mod ownership;
 /// Inputs on which parsers once panicked, overflowed the stack or took all memory.
 mod parsers;
@@ -130,7 +137,7 @@ mod storage;
 /// Restoring the terminal when the TUI exits.
 #[cfg(unix)] // It compares the settings of termios.
 mod terminal;
-/// Source conventions: crate dependencies, file sizes, module docs.
+/// Source conventions: crate dependencies, module docs, exports.
 mod tidy;
 /// The pictures and the output that the tutorials show.
 mod tutorials;

@@ -64,7 +64,7 @@ fn the_moving_picture_is_current() {
 
     let is_current =
         std::fs::read_to_string(file).unwrap().lines().eq(read_page("assets/demo.svg").lines());
-    assert!(is_current, "make assets/demo.svg again, as CONTRIBUTING.md says, and look at it");
+    assert!(is_current, "make assets/demo.svg again, as assets/demo.txt says, and look at it");
 }
 
 #[test]
@@ -134,10 +134,19 @@ fn bad_input_is_told_on_standard_error_with_what_to_do() {
     assert!(err.contains("has no solution \"nonsense\""), "{err}");
 }
 
+const OUTSIDE_THE_INDEX: [&str; 6] = [
+    "README.md",
+    "CONTRIBUTING.md",
+    "assets/README.md",
+    "docs/README.md",
+    "scenarios/README.md",
+    "tests/README.md",
+];
+
 #[test]
 fn every_link_leads_somewhere() {
-    let mut pages = vec!["README.md".to_owned(), "docs/README.md".to_owned()];
-    for part in ["start", "guides", "how-it-works", "reference"] {
+    let mut pages = Vec::from(OUTSIDE_THE_INDEX.map(str::to_owned));
+    for part in ["start", "guides", "how-it-works", "reference", "contributing"] {
         let folder = format!("{}/docs/{part}", env!("CARGO_MANIFEST_DIR"));
         pages.extend(
             std::fs::read_dir(folder)
@@ -158,7 +167,7 @@ fn every_link_leads_somewhere() {
         }
     }
     let index = read_page("docs/README.md");
-    for name in pages.iter().skip(2) {
+    for name in pages.iter().skip(OUTSIDE_THE_INDEX.len()) {
         let path = name.trim_start_matches("docs/");
         assert!(index.contains(&format!("({path})")), "the index does not name {name}");
     }
@@ -200,18 +209,44 @@ fn blocks<'a>(page: &'a str, language: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn the_examples_of_what_differs_print_what_their_page_shows() {
-    let folder = tempfile::tempdir().unwrap();
-    let session = blocks(&read_page("docs/how-it-works/fidelity.md"), "console").concat();
-    let lines = || session.split_inclusive('\n');
-    let script: String = lines().filter_map(|line| line.strip_prefix("$ ")).collect();
-    let shown: String = lines().filter(|line| !line.starts_with("$ ")).collect();
-    assert!(!shown.is_empty());
+fn the_sessions_of_how_it_works_print_what_their_pages_show() {
+    for page in ["fidelity", "quotas"] {
+        let folder = tempfile::tempdir().unwrap();
+        let session =
+            blocks(&read_page(&format!("docs/how-it-works/{page}.md")), "console").concat();
+        let lines = || session.split_inclusive('\n');
+        let script: String = lines().filter_map(|line| line.strip_prefix("$ ")).collect();
+        let shown: String = lines().filter(|line| !line.starts_with("$ ")).collect();
+        assert!(!shown.is_empty());
 
-    std::fs::write(folder.path().join("examples.sh"), format!("exec 2>&1\n{script}")).unwrap();
-    let (_, printed) = crate::harness::podlab(folder.path(), "sh --in empty-sandbox examples.sh");
+        std::fs::write(folder.path().join("examples.sh"), format!("exec 2>&1\n{script}")).unwrap();
+        let (_, printed) =
+            crate::harness::podlab(folder.path(), "sh --in empty-sandbox examples.sh");
 
-    assert_eq!(printed, shown);
+        assert_eq!(printed, shown);
+    }
+}
+
+/// Its paths are text, which rustdoc does not check.
+#[test]
+fn the_table_of_subjects_names_what_exists() {
+    let map = read_page("src/lib.rs");
+    let table = map.split("# The main subjects").nth(1).unwrap().split("//! #").next().unwrap();
+    let rows = table.lines().filter(|line| line.starts_with("//! |")).skip(2);
+    let places = [
+        "scenarios/experiments/_.yaml",
+        "scenarios/_.yaml",
+        "src/_",
+        "tests/it/_",
+        "docs/how-it-works/_",
+    ];
+
+    let mut missing = Vec::new();
+    for (cell, place) in rows.flat_map(|row| row.split('|').skip(2).zip(places)) {
+        let paths = cell.split('`').skip(1).step_by(2).map(|name| place.replace('_', name));
+        missing.extend(paths.filter(|path| !std::path::Path::new(path).exists()));
+    }
+    assert!(table.contains("`pending-cpu`") && missing.is_empty(), "{missing:?}");
 }
 
 #[slow]

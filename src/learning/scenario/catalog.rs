@@ -182,7 +182,7 @@ mod tests {
         let mut files: Vec<String> = std::fs::read_dir(folder)
             .unwrap()
             .map(|entry| format!("scenarios/{}", entry.unwrap().file_name().to_string_lossy()))
-            .filter(|path| path != "scenarios/experiments")
+            .filter(|path| !matches!(&**path, "scenarios/experiments" | "scenarios/README.md"))
             .collect();
         files.stable_sort();
         let mut known: Vec<&str> = FILES.iter().map(|(file, _)| *file).collect();
