@@ -75,8 +75,23 @@ pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
         (KeyCode::Char('?' | '？'), false) if !takes_question_mark(ui) => show_keys(ui),
         _ if front == ScreenName::Prompt => at_prompt(ui, key),
         _ if is_on_sheet => on_sheet(ui, key),
+        (KeyCode::Char(letter @ 'a'..='z'), false) if is_for_shell(front, key) => {
+            if shell::open_for_typing(ui) {
+                shell::type_keys(ui, letter.to_string().into());
+            }
+        }
         _ => dispatch_key(ui, key),
     }
+}
+
+/// Whether a view has no use for a letter, which then begins a command. Only tables and texts are
+/// moved through by letters. No letter undoes there, since `u` is the second one of `kubectl`.
+fn is_for_shell(front: ScreenName, key: &KeyEvent) -> bool {
+    let is_pager = matches!(front, ScreenName::Table | ScreenName::Text | ScreenName::Tasks);
+    keymap::has_prompt(front)
+        && keymap::action(front, key).is_none_or(|action| {
+            action == Action::Undo || !is_pager && keymap::topic_of(&action) == Topic::Moving
+        })
 }
 
 fn dispatch_key(ui: &mut Ui, key: &KeyEvent) {

@@ -229,3 +229,14 @@ fn why_is_free_wherever_the_story_writes_it_as_code() {
         assert_eq!(podlab_app::why::costs_hint(learner.session()), !is_free, "{say}");
     }
 }
+
+#[test]
+fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
+    for view in ["? t", "? 7", "? 4", "? f"] {
+        let mut learner = Learner::at("sandbox", LARGE);
+        learner.run("kubectl create namespace tea");
+        learner.press(view);
+        let screen = learner.press("'kubectl get namespace tea -o name' enter wait:1s");
+        assert!(screen.matches("namespace/tea").count() == 2, "{view}\n{screen}");
+    }
+}
