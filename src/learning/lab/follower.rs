@@ -204,6 +204,46 @@ impl Follower {
         }
     }
 
+    /// Finds the failures that are not repaired in a session that nobody has followed, such as that of
+    /// a seat after a reload. They get no account.
+    pub fn recall_broken(&mut self, session: &Session) {
+        if !self.broken().is_empty() || self.trouble().is_some_and(|it| it.is_learners) {
+            return;
+        }
+
+        for entry in session.journal().entries() {
+            let Input::Script(script) = &entry.input else { continue };
+            match Purpose::of(&entry.input) {
+                Some(Purpose::Break { failure, site, repeat }) => {
+                    let mut before = session.clone();
+                    before.look_at(entry.at.saturating_sub(SimDuration::from_micros(1)));
+                    let plan = failure::find(session.scenario(), &failure).and_then(|it| {
+                        Plan::repeating(it, before.cluster(), site.as_deref(), repeat.as_ref())
+                    });
+                    if let Ok(plan) = plan {
+                        self.add_broken(&Arc::new(plan), script.number);
+                    }
+                }
+                Some(repair) => drop(self.take_broken(&repair)),
+                None => {}
+            }
+        }
+    }
+
+    /// The first plan knows what was there before, so it undoes a repeated failure too.
+    fn add_broken(&mut self, plan: &Arc<Plan>, script: u64) {
+        let is_repeated = self.broken().iter().any(|it| it.is_like(plan));
+        if script < SCRIPTED_INVOCATIONS && !plan.failure.undo.is_empty() && !is_repeated {
+            self.state.broken.push(Arc::clone(plan));
+        }
+    }
+
+    fn take_broken(&mut self, repair: &Purpose) -> Vec<Arc<Plan>> {
+        let plans = self.undone_by(repair);
+        self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
+        plans
+    }
+
     /// Handles about this many signals of the comparison.
     pub fn compare(&mut self, signals: u64) {
         if let Some(Trouble { comparison: Some(comparison), .. }) = &mut self.state.trouble {
@@ -299,12 +339,8 @@ impl Follower {
             .and_then(|it| Plan::repeating(it, &before, site, repeat));
         let Ok(plan) = plan.map(Arc::new) else { return };
 
-        // The first plan knows what was there before, so it undoes a repeated failure too.
-        let is_repeated = self.broken().iter().any(|it| it.is_like(&plan));
+        self.add_broken(&plan, script);
         let is_learners = script < SCRIPTED_INVOCATIONS;
-        if is_learners && !plan.failure.undo.is_empty() && !is_repeated {
-            self.state.broken.push(Arc::clone(&plan));
-        }
         if is_learners {
             self.state.runs.begin(&plan, &before);
         }
@@ -314,8 +350,7 @@ impl Follower {
     }
 
     fn note_repair(&mut self, purpose: &Purpose, at: SimTime, script: u64) {
-        let plans = self.undone_by(purpose);
-        self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
+        let plans = self.take_broken(purpose);
         self.state.undoing.push(Undoing { script, plans });
         self.state.refusal = None;
 

@@ -133,7 +133,7 @@ fn the_site_and_the_handout_have_the_course_and_only_the_trainer_has_its_notes()
     );
 
     let site = written("web @tea --site @site --export @public", "public/lessons.json");
-    let page = written("web @tea --site @site --export @public", "public/index.html");
+    let page = written("web @tea --site @site --export @other", "other/index.html");
     let title = "Tea &lt;b&gt;time";
     assert_has(
         &page,

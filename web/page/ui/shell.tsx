@@ -227,6 +227,8 @@ function Input({ isProgram }: { isProgram: boolean }) {
   }, []);
 
   const onKeyDown = (event: KeyboardEvent) => {
+    // The browser closes it.
+    if (event.key === "Escape" && document.querySelector(":popover-open")) return;
     if (event.altKey && event.shiftKey && resizeByKey(event.key)) return event.preventDefault();
     const scrolled = scrolledBy(event, isProgram);
     const data = scrolled ? null : encodeKey(event, isProgram);

@@ -179,3 +179,27 @@ fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
     learner.press("3 enter");
     assert_says(&mut learner, "+ lifecycle: + preStop:");
 }
+
+#[test]
+fn the_teachers_repair_reaches_a_seat_that_has_reloaded_since_its_failure() {
+    use podlab_app::lab::state::Lab;
+    use podlab_classroom::failures::Deed;
+
+    let mut learner = Learner::at("sandbox", super::LARGE);
+    let locale = podlab_app::locale::Locale::new(podlab_scenario::Language::English);
+    // Each order meets a new lab, as it does after a reload.
+    let mut target_port_after = |deed| {
+        let (mut lab, session) = (Lab::default(), learner.session_mut());
+        lab.expect_order(session);
+        let (_, told) = lab.obey(session, &deed, &locale);
+        session.run_for(podlab_engine::SimDuration::from_secs(20));
+        let service = podlab_model::ObjectKey::new(podlab_model::Kind::Service, "default", "web");
+        let service = session.cluster().object(&service).unwrap().to_value();
+        (service["spec"]["ports"][0]["targetPort"].clone(), told.is_some())
+    };
+
+    let (usual, _) = target_port_after(Deed::RepairLast);
+    assert_ne!(target_port_after(Deed::Cause("wrong-port".to_owned())).0, usual);
+    assert_eq!(target_port_after(Deed::RepairLast), (usual.clone(), true));
+    assert_eq!(target_port_after(Deed::RepairLast), (usual, false));
+}

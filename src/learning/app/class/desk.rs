@@ -136,7 +136,7 @@ fn notes(context: &Context<'_>, teacher: &Teacher) -> Vec<Node> {
         [Some(&lesson.spec().summary), chapter.map(|it| &it.notes), course.map(|it| &it.notes)];
     let read = |text| Reader::inert(context).read(context.read(text));
     let of_steps = (0..lesson.spec().steps.len()).filter_map(|step| {
-        let label = Tag::Strong.with_text(&format!("{} {}", context.text("lesson-step"), step + 1));
+        let label = Tag::Strong.with_text(format!("{} {}", context.text("lesson-step"), step + 1));
         Some([vec![Tag::P.around(vec![label])], read(notes::of_step(lesson, step)?)].concat())
     });
     texts.into_iter().flatten().map(read).chain(of_steps).flatten().collect()

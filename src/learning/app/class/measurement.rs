@@ -29,12 +29,19 @@ fn cost(account: &Account) -> Cost {
         _ => !outcome.was_losing,
     };
 
+    let seconds_without_pod = whole_seconds(outcome.outage);
     Cost {
         requests_lost: is_counted.then_some(outcome.requests_lost),
-        seconds_without_pod: whole_seconds(account.longest_outage()),
+        seconds_without_pod,
         seconds_without_changes: whole_seconds(outcome.read_only),
         has_lost_data: outcome.has_lost_data,
         recovery: match account.ending() {
+            // A workload that was scaled to zero is as it was asked to be, and serves nobody.
+            Some(Ending::Recovered { after })
+                if after.as_secs() == 0 && seconds_without_pod > 0 =>
+            {
+                Recovery::NeedsRepair
+            }
             Some(Ending::Recovered { after }) => Recovery::AfterSeconds(whole_seconds(*after)),
             Some(Ending::Lasts { .. }) => Recovery::NeedsRepair,
             Some(Ending::Open { .. }) | None => Recovery::NotYet,

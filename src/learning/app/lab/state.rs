@@ -342,6 +342,7 @@ impl Lab {
                 (Script::to_break(&plan), Effect::Happened(None), tell(id, failure))
             }
             Deed::RepairLast => {
+                self.follower.recall_broken(session);
                 let Some(plan) = self.follower.broken().last() else {
                     return (Effect::Impossible(Hindrance::NothingToRepair), None);
                 };

@@ -141,7 +141,11 @@ pub(crate) fn main(
 }
 
 fn for_the_room(teacher: &Teacher, locale: &Locale) -> Vec<(&'static str, UiCommand)> {
-    let latest = teacher.demonstrated().into_iter().next().filter(|_| !teacher.is_presenting());
+    // That of a lesson which the class has left is only in the menu, where it has its title.
+    let present = teacher.client.lessons.get(teacher.client.class.lesson).map(|it| it.name());
+    let is_present = |name: &String| name == catalog::LAB || Some(name.as_str()) == present;
+    let latest = teacher.demonstrated().into_iter().next().filter(is_present);
+    let latest = latest.filter(|_| !teacher.is_presenting());
     let mut items = Vec::from_iter(latest.map(|lesson| {
         ("class-go-on-presenting", UiCommand::Class(ClassCommand::GoOnPresenting(lesson)))
     }));
