@@ -107,3 +107,15 @@ fn on_a_node_each_output_counts_by_itself() {
     let screen = learner.screen();
     assert!(shell_rows(&learner) == usual && !screen.contains("more lines above"), "{screen}");
 }
+
+#[test]
+fn a_command_that_fills_its_row_stays_apart_from_its_output() {
+    let mut learner = Learner::at("sandbox", SMALL);
+    learner.run("ssh node-1");
+    let filling = 78 - "root@node-1:~# echo tea #".len();
+    learner.run(&format!("echo tea #{}", "a".repeat(filling)));
+
+    let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+    let text = terminal.text(terminal.line_numbers());
+    assert!(text.contains(&format!("#{}\ntea\n", "a".repeat(filling))), "{text}");
+}

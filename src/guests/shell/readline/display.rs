@@ -121,6 +121,14 @@ impl Display {
         if !is_below || !ending.is_empty() {
             out.push_str(ending);
             out.push('\n');
+        } else if let Some((last, Some(width @ 1..=2))) =
+            line.letters().last().map(|it| (it, it.width()))
+            && !last.is_control()
+        {
+            // The terminal has joined the full row with the next, and would take the output for more of
+            // the line. Erasing the row's end parts them.
+            let column = self.size.columns - width;
+            out.push_str(&format!("\x1b[A\x1b[{column}C\x1b[K{last}\n"));
         }
         *self = Self::new(&self.prompt, self.size);
     }
