@@ -37,6 +37,8 @@ pub(super) fn broken_words(learner: &Learner) -> Vec<String> {
             letter == ' ' && quote.is_none()
         })
     });
+    // No pane can hold what is wider than the terminal, less its margins and the bar of a block.
+    let words = words.filter(|word| word.len() + 5 <= learner.size.0.into());
     words.filter(|word| !rows.iter().any(|row| row.contains(word))).map(str::to_owned).collect()
 }
 

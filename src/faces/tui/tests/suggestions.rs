@@ -38,7 +38,9 @@ fn follow_and_read(learner: &mut Learner, read: &mut Read<'_>) -> Vec<String> {
             learner.wait(SimDuration::from_millis(millis));
             let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
             let keys = match terminal.is_full_screen() {
-                true if terminal.screen()[0].text().contains("nano") => "ctrl-x",
+                true if terminal.screen().iter().any(|it| it.text().contains("^X Exit")) => {
+                    "ctrl-x"
+                }
                 true => "ctrl-c ':q!' enter",
                 _ if terminal.is_at_prompt() || terminal.is_at_prompt_of_program() => break,
                 _ if millis == 0 => "ctrl-c",

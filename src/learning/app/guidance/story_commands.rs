@@ -221,6 +221,7 @@ fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
     left.retain(|index| is_plain(index) || !has_worked_on_node(context, &commands[*index]));
 
     let mut failed = None;
+    let mut have_failed = vec![false; commands.len()];
     let mut retries = vec![Retry::Needless; commands.len()];
     for Entered { line, has_failed, .. } in &entered_in_step(context) {
         let is_it = |index: &usize| is_plain(index) && is_entered_as(&commands[*index].line, line);
@@ -239,8 +240,9 @@ fn left(context: &Context<'_>, commands: &[StoryCommand]) -> Vec<usize> {
         }
 
         // What fails twice will not work by being repeated, unless the learner mends its file.
-        let failed_before = std::mem::replace(&mut failed, has_failed.then_some(index));
-        if *has_failed && (failed_before != failed || reads_file(line)) {
+        failed = has_failed.then_some(index);
+        let has_failed_before = std::mem::replace(&mut have_failed[index], *has_failed);
+        if *has_failed && (!has_failed_before || reads_file(line)) {
             if !left.contains(&index) && reads_file(line) {
                 left.insert(left.partition_point(|it| *it < index), index);
             }

@@ -61,7 +61,9 @@ impl LongOutput {
             }
             self.entered = Some(entered);
         }
-        if !terminal.is_at_prompt() && !terminal.is_at_prompt_of_program() {
+        // A line of output that is still being printed may end like a prompt, as in `up => `.
+        let may_be_output = !command.has_got_keys && terminal.cursor_line().0.ends_with("> ");
+        if !terminal.is_at_prompt() && (!terminal.is_at_prompt_of_program() || may_be_output) {
             return None;
         }
 
