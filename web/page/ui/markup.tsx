@@ -225,7 +225,7 @@ function CodeListing({ listing: { lines, run, copied, onCopy, isNext, hasRun } }
     <div
       class={`listing ${run ? "command" : ""} ${lines.length > 1 ? "long" : isWide ? "wide" : ""} ${hasCorner ? "has-corner" : ""}`}
     >
-      <pre tabIndex={run && lines.length === 1 ? undefined : 0}>
+      <pre tabIndex={run && lines.length === 1 && !isWide ? undefined : 0}>
         <Lines lines={run && lines.length === 1 ? lines.map(inWords) : lines} />
       </pre>
       {run && (
