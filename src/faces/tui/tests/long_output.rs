@@ -96,6 +96,14 @@ fn the_last_output_is_searched_and_what_was_found_stays_in_view_while_one_types(
 }
 
 #[test]
+fn the_footer_of_a_search_does_not_say_that_enter_runs_the_text() {
+    let mut learner = Learner::at("sandbox", SMALL);
+    learner.run("seq 200");
+    let screen = learner.press("ctrl-f '5'");
+    assert!(screen.contains("enter search") && !screen.contains("enter run"), "{screen}");
+}
+
+#[test]
 fn on_a_node_each_output_counts_by_itself() {
     let mut learner = Learner::at("sandbox", LARGE);
     let usual = shell_rows(&learner);

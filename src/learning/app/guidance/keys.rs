@@ -314,6 +314,10 @@ pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
                 entry.hint = "key-answer";
                 &mut rest
             }
+            Action::Enter if screen == ScreenName::Filter => {
+                entry.hint = "key-search";
+                &mut rest
+            }
             Action::Enter | Action::Back if screen == ScreenName::Tasks => continue,
             _ if entry.rank >= RANK_HELP_ONLY || is_useless(context, &entry.action) => continue,
             _ => &mut rest,
