@@ -49,6 +49,15 @@ fn file(name: &str, text: &str) -> String {
 }
 
 #[test]
+fn apply_without_its_flag_gets_a_note_even_if_the_file_would_not_work() {
+    let lines = ["kubectl apply absent.yaml"];
+    assert_eq!(
+        transcript(&mut sandbox(), &lines),
+        "$ kubectl apply absent.yaml\npodlab: \"absent.yaml\" has to be given with -f.\n"
+    );
+}
+
+#[test]
 fn a_second_try_learns_what_is_in_its_way_and_no_object_is_chosen_for_deletion() {
     let lines = [
         "kubectl run cart --image=nginx:1.27 -n shop",

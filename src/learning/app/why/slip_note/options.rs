@@ -28,6 +28,11 @@ pub(super) fn guesses(ended: &Ended<'_>, call: &Call, output: &str) -> Vec<Guess
     found
 }
 
+/// `apply` takes no operands, so a file without `-f` is a slip even if the file is missing or wrong.
+pub(super) fn operand_of_apply(ended: &Ended<'_>, call: &Call) -> Option<Finding> {
+    missing_flag(ended, call, 0).filter(|_| call.verb == "apply").map(|guess| guess.finding)
+}
+
 /// `- n`, `-- replicas=3` or `--replicas = 3`.
 fn split_flag(call: &Call) -> Option<Guess> {
     let words = &call.line.words;

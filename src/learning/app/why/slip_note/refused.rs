@@ -41,7 +41,7 @@ pub(super) fn examine(ended: &Ended<'_>) -> Vec<Remark> {
         let ambiguous = || names::ambiguous(ended.cluster, &Call::of(line.clone())?);
         match spelling::bracketed_placeholder(&line).or_else(ambiguous) {
             Some(finding) => Some(vec![Remark::new(finding)]),
-            None => corrected(ended, &line, &output).or_else(|| uncorrected(&line, &output)),
+            None => corrected(ended, &line, &output).or_else(|| uncorrected(ended, &line, &output)),
         }
     });
     found.next().unwrap_or_default()
@@ -117,13 +117,17 @@ fn corrected(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Option<Vec<
 }
 
 /// What is certainly a slip, although podlab has found no line that works.
-fn uncorrected(line: &CommandLine, output: &str) -> Option<Vec<Remark>> {
+fn uncorrected(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Option<Vec<Remark>> {
     let finding = match spelling::of_characters(&line.text) {
         Some(Guess { finding: Finding::Wide { .. }, .. }) => None,
         Some(guess) if matches!(guess.finding, Finding::Prompt {}) || !output.is_ascii() => {
             Some(guess.finding)
         }
-        _ => spelling::capital_placeholder(&Call::of(line.clone())?, output),
+        _ => {
+            let call = Call::of(line.clone())?;
+            spelling::capital_placeholder(&call, output)
+                .or_else(|| options::operand_of_apply(ended, &call))
+        }
     };
     Some(vec![Remark::new(finding?)])
 }
