@@ -10,9 +10,10 @@ use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Pod, Resource, Resources, time, well_known};
 
+use crate::census::{Census, Row};
 use crate::mark::{Id, Mark, Tally};
 use crate::options::Options;
-use crate::pod::{self, Requests};
+use crate::pod;
 use crate::service::DNS_NAME;
 use crate::source::{Lister, Source, is_system, named};
 
@@ -105,17 +106,34 @@ pub(crate) struct Seat<'a> {
     pub(crate) is_silent: bool,
 }
 
+/// Where the Pods of a node are drawn.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Place {
+    pub(crate) lane: Option<usize>,
+    is_silent: bool,
+}
+
+impl Place {
+    /// The mark of a Pod here, given the one that follows from its object.
+    pub(crate) fn mark(self, own: Mark, has_ended: bool) -> Mark {
+        if self.is_silent && !has_ended { Mark::Unknown } else { own }
+    }
+}
+
 /// Which machine belongs to which lane.
 pub(crate) struct Seating<'a> {
     pub(crate) unit: LaneUnit,
     names: Vec<Arc<str>>,
     seats: FastMap<&'a str, Seat<'a>>,
+    /// One for each node of the census.
+    places: Vec<Place>,
 }
 
 impl<'a> Seating<'a> {
     pub(crate) fn new(
         cluster: &'a Cluster,
         list: Lister<'a>,
+        census: &Census,
         options: &Options,
         shows_dns: bool,
     ) -> Self {
@@ -130,7 +148,7 @@ impl<'a> Seating<'a> {
             seats.insert(&*machine.name, Seat { machine, node, lane: None, is_silent });
         }
 
-        let idle = idle_control_plane(cluster, list, options, shows_dns);
+        let idle = idle_control_plane(cluster, list, census, options, shows_dns);
         let is_alone = idle.len() == seats.len();
         let mut shown: Vec<&mut Seat<'_>> = seats
             .values_mut()
@@ -145,7 +163,10 @@ impl<'a> Seating<'a> {
             seat.lane = distinct.get_index_of(&key).map(|index| index / share);
         }
         let names = distinct.into_iter().step_by(share).cloned().collect();
-        Self { unit, names, seats }
+
+        let mut seating = Self { unit, names, seats, places: Vec::new() };
+        seating.places = census.nodes.iter().map(|node| seating.place(node)).collect();
+        seating
     }
 
     pub(crate) fn count(&self) -> usize {
@@ -154,6 +175,15 @@ impl<'a> Seating<'a> {
 
     pub(crate) fn seat(&self, node: &str) -> Option<&Seat<'a>> {
         self.seats.get(node)
+    }
+
+    pub(crate) fn place(&self, node: &str) -> Place {
+        self.seat(node)
+            .map_or_else(Place::default, |it| Place { lane: it.lane, is_silent: it.is_silent })
+    }
+
+    pub(crate) fn place_of(&self, row: &Row) -> Place {
+        self.places[row.node]
     }
 
     pub(crate) fn lane_of(&self, node: &str) -> Option<usize> {
@@ -165,6 +195,7 @@ impl<'a> Seating<'a> {
 fn idle_control_plane<'a>(
     cluster: &'a Cluster,
     list: Lister<'a>,
+    census: &Census,
     options: &Options,
     shows_dns: bool,
 ) -> Vec<&'a str> {
@@ -175,7 +206,10 @@ fn idle_control_plane<'a>(
         return idle;
     }
 
-    for pod in list(Kind::Pod).iter().filter_map(Pod::of) {
+    let masters: Vec<usize> = idle.iter().filter_map(|it| census.nodes.get_index_of(*it)).collect();
+    let on_masters =
+        list(Kind::Pod).iter().zip(&census.rows).filter(|(_, it)| masters.contains(&it.node));
+    for pod in on_masters.filter_map(|(object, _)| Pod::of(object)) {
         let Some(index) = idle.iter().position(|name| *name == pod.node_name()) else { continue };
         let namespace = pod.metadata.namespace();
         let is_daemon = pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet");
@@ -242,14 +276,11 @@ pub(crate) fn all(source: &Source<'_>) -> Vec<Lane> {
         lanes.iter_mut().for_each(|lane| lane.version = None);
     }
 
-    let mut requests = Requests::default();
-    let pods = (source.list)(Kind::Pod).iter().filter_map(Pod::of);
-    for pod in pods.filter(|pod| !pod.is_terminal()) {
-        if let Some(lane) = seating.lane_of(pod.node_name()) {
-            let (cpu, memory) = requests.of(pod);
-            let lane = &mut lanes[lane];
-            lane.cpu.requested = lane.cpu.requested.saturating_add(cpu);
-            lane.memory.requested = lane.memory.requested.saturating_add(memory);
+    for row in source.census.rows.iter().filter(|row| !row.has_ended) {
+        if let Some(lane) = seating.place_of(row).lane {
+            let Lane { cpu, memory, .. } = &mut lanes[lane];
+            cpu.requested = cpu.requested.saturating_add(row.requests.milli_cpu);
+            memory.requested = memory.requested.saturating_add(row.requests.memory);
         }
     }
     lanes

@@ -20,12 +20,13 @@
 //! | [`claim`] [`quota`] | disks, and limits |
 //! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
 //! | [`echo`] [`rejection`] | what the last command has touched; the last that the API has refused |
-//! | `source` `warning` `secrecy` | reading the cluster and its Events; leaving out what would give an answer away |
+//! | `source` `census` `warning` `secrecy` | reading the cluster, all its Pods and its Events; leaving out what would give an answer away |
 
 pub mod access;
 pub mod attachment;
 pub mod band;
 pub mod call;
+mod census;
 pub mod claim;
 pub mod client;
 pub mod control_plane;
@@ -59,6 +60,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimTime, SortedMap};
 use podlab_model::{Kind, Object};
 
+pub use census::Census;
 pub use mark::{Id, Mark, Tally};
 pub use options::{Options, Show};
 pub use slots::Slots;
@@ -106,18 +108,19 @@ impl Picture {
         let lists: SortedMap<Kind, OnceCell<Vec<Object>>> =
             Kind::all().map(|kind| (kind, OnceCell::new())).collect();
         let list = |kind| lists[&kind].get_or_init(|| cluster.visible_objects(kind)).as_slice();
-        Self::of_lists(cluster, &list, options)
+        Self::of_lists(cluster, &list, &Census::of(list(Kind::Pod)), options)
     }
 
     /// The same for a caller that keeps lists. `list` gives the objects of a built-in kind, by
-    /// namespace and name.
+    /// namespace and name, and `census` is that of its Pods.
     #[must_use]
     pub fn of_lists<'a>(
         cluster: &'a Cluster,
         list: &'a dyn Fn(Kind) -> &'a [Object],
+        census: &'a Census,
         options: &'a Options,
     ) -> Self {
-        let source = Source::new(cluster, list, options);
+        let source = Source::new(cluster, list, census, options);
         let mut calls = client::Calls::new(&source);
         let bands = band::all(&source, &mut calls);
 

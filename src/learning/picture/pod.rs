@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use podlab_engine::SimTime;
 use podlab_machine::kernel::Sandbox;
-use podlab_model::core::{Container, ContainerStatus, PodSpec};
+use podlab_model::core::{Container, ContainerStatus};
 use podlab_model::resources::{is_sidecar, pod_limits, pod_requests};
 use podlab_model::{Kind, Meta, Pod, PodPhase, Resources, time, well_known};
 use podlab_printers::PodSummary;
@@ -158,12 +158,10 @@ impl PodCard {
     }
 }
 
-/// The lane and the mark of a Pod. It is all that is read of most Pods of a large cluster.
+/// The lane and the mark of a Pod.
 pub(crate) fn place(source: &Source<'_>, pod: &Pod) -> (Option<usize>, Mark) {
-    match source.seating.seat(pod.node_name()) {
-        Some(seat) if seat.is_silent && !pod.is_terminal() => (seat.lane, Mark::Unknown),
-        seat => (seat.and_then(|seat| seat.lane), own_mark(pod)),
-    }
+    let place = source.seating.place(pod.node_name());
+    (place.lane, place.mark(own_mark(pod), pod.is_terminal()))
 }
 
 /// The mark that follows from the object alone.
@@ -320,22 +318,4 @@ fn hindrance(pod: &Pod, mark: Mark) -> Option<Hindrance> {
 fn memory_limit(pod: &Pod, container: &str) -> Option<i64> {
     let container = pod.spec.containers.iter().find(|it| it.name == container)?;
     Some(Resources::of(container.resources.as_ref()?.limits.as_ref()).memory).filter(|it| *it > 0)
-}
-
-/// Reads the requests of many Pods. Siblings share their spec and follow each other in a list, so
-/// it remembers the last.
-#[derive(Default)]
-pub(crate) struct Requests<'a> {
-    last: Option<(&'a Arc<PodSpec>, (i64, i64))>,
-}
-
-impl<'a> Requests<'a> {
-    /// Thousandths of a core, and bytes of memory.
-    pub(crate) fn of(&mut self, pod: &'a Pod) -> (i64, i64) {
-        if let Some((_, amounts)) = self.last.filter(|(spec, _)| Arc::ptr_eq(spec, &pod.spec)) {
-            return amounts;
-        }
-        let requests = pod_requests(&pod.spec);
-        self.last.insert((&pod.spec, (requests.milli_cpu, requests.memory))).1
-    }
 }

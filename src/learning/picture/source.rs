@@ -1,6 +1,7 @@
 //! What all parts of a picture read: the cluster, its lists, its requests, and the lane of each node.
 
 use std::cell::OnceCell;
+use std::ops::Range;
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
@@ -8,6 +9,7 @@ use podlab_model::core::Event;
 use podlab_model::{Kind, Object, Resource};
 use podlab_network::Outcome;
 
+use crate::census::{Census, Row};
 use crate::flows::Flows;
 use crate::lane::Seating;
 use crate::obstacle::{LookupFault, Obstacle};
@@ -21,6 +23,7 @@ pub(crate) type Lister<'a> = &'a dyn Fn(Kind) -> &'a [Object];
 pub(crate) struct Source<'a> {
     pub(crate) cluster: &'a Cluster,
     pub(crate) list: Lister<'a>,
+    pub(crate) census: &'a Census,
     pub(crate) options: &'a Options,
     pub(crate) flows: Flows,
     /// In the order of [`Cluster::loads`].
@@ -33,7 +36,12 @@ pub(crate) struct Source<'a> {
 }
 
 impl<'a> Source<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, list: Lister<'a>, options: &'a Options) -> Self {
+    pub(crate) fn new(
+        cluster: &'a Cluster,
+        list: Lister<'a>,
+        census: &'a Census,
+        options: &'a Options,
+    ) -> Self {
         let flows = Flows::of(cluster);
         let loads = cluster.loads().iter().zip(&flows.by_load);
         let obstacles: Vec<Option<Obstacle>> =
@@ -47,10 +55,11 @@ impl<'a> Source<'a> {
         });
         let shows_dns = options.show.dns || fails_lookups && secrecy::tells_reasons(options);
 
-        let seating = Seating::new(cluster, list, options, shows_dns);
+        let seating = Seating::new(cluster, list, census, options, shows_dns);
         Self {
             cluster,
             list,
+            census,
             options,
             flows,
             obstacles,
@@ -61,13 +70,18 @@ impl<'a> Source<'a> {
     }
 
     pub(crate) fn objects(&self, kind: Kind, namespace: &str) -> &'a [Object] {
-        // Lists are in the order of etcd's keys, in which `a-b/` comes before `a/`.
-        let order = |object: &Object| {
-            object.namespace().bytes().chain([b'/']).cmp(namespace.bytes().chain([b'/']))
-        };
         let all = (self.list)(kind);
-        let rest = &all[all.partition_point(|object| order(object).is_lt())..];
-        &rest[..rest.partition_point(|object| object.namespace() == namespace)]
+        &all[range_of(all, namespace)]
+    }
+
+    /// The Pods of a namespace, each with its row of the census.
+    pub(crate) fn counted_pods(
+        &self,
+        namespace: &str,
+    ) -> impl Iterator<Item = (&'a Object, &'a Row)> + use<'a> {
+        let all = (self.list)(Kind::Pod);
+        let range = range_of(all, namespace);
+        all[range.clone()].iter().zip(&self.census.rows[range])
     }
 
     pub(crate) fn all<R: Resource>(
@@ -84,6 +98,15 @@ impl<'a> Source<'a> {
     pub(crate) fn get<R: Resource>(&self, namespace: &str, name: &str) -> Option<&'a Arc<R>> {
         R::of(self.find(R::KIND, namespace, name)?)
     }
+}
+
+fn range_of(all: &[Object], namespace: &str) -> Range<usize> {
+    // Lists are in the order of etcd's keys, in which `a-b/` comes before `a/`.
+    let order = |object: &Object| {
+        object.namespace().bytes().chain([b'/']).cmp(namespace.bytes().chain([b'/']))
+    };
+    let start = all.partition_point(|object| order(object).is_lt());
+    start..start + all[start..].partition_point(|object| object.namespace() == namespace)
 }
 
 /// `objects` are of one namespace, by name.

@@ -9,12 +9,12 @@ use podlab_engine::{FastMap, Sort};
 use podlab_model::apps::ReplicaSet;
 use podlab_model::autoscaling::HorizontalPodAutoscaler;
 use podlab_model::core::{Event, PodSpec, PodTemplateSpec};
-use podlab_model::metav1::OwnerReference;
 use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, Object, Pod, Resource, well_known};
 
 use crate::attachment::{self, Attachment};
 use crate::call::{self, Call};
+use crate::census::Row;
 use crate::claim::{self, Claim};
 use crate::gate::{self, Gate};
 use crate::mark::{Id, Mark, Spread};
@@ -150,39 +150,42 @@ pub(crate) fn families<'a>(source: &Source<'a>, namespace: &str) -> Vec<Family<'
     let mut families = Vec::new();
     // A ReplicaSet or a Job stands for the family of its owner.
     let mut by_uid: FastMap<&str, usize> = FastMap::default();
-    let owner_in = |by_uid: &FastMap<&str, usize>, owner: Option<&OwnerReference>| {
-        by_uid.get(owner?.uid.as_str()).copied()
-    };
+    // The same by the number that an owner has in the census.
+    let mut by_owner: FastMap<usize, usize> = FastMap::default();
 
     for object in KINDS.into_iter().flat_map(|kind| source.objects(kind, namespace)) {
-        let index = owner_in(&by_uid, object.controller()).unwrap_or_else(|| {
+        let of_owner = object.controller().and_then(|owner| by_uid.get(owner.uid.as_str()));
+        let index = of_owner.copied().unwrap_or_else(|| {
             families.push(Family::new(source, object));
             families.len() - 1
         });
         by_uid.insert(object.uid(), index);
-        families[index].is_subject |= is_subject(source, object);
+        by_owner.extend(source.census.owners.get_index_of(object.uid()).map(|it| (it, index)));
+        families[index].is_subject |=
+            source.options.is_subject(object.kind(), namespace, object.name());
     }
 
-    for object in source.objects(Kind::Pod, namespace) {
-        let Some(pod) = Pod::of(object) else { continue };
-        let index = match owner_in(&by_uid, object.controller()) {
-            Some(index) => index,
-            None if pod::is_control_plane(pod) => continue,
+    // Pods are told apart by their addresses, so that the others need not be read.
+    let named =
+        source.options.named().filter(|it| it.kind == Kind::Pod && *it.namespace == *namespace);
+    let subjects: Vec<&Object> =
+        named.filter_map(|it| source.find(Kind::Pod, namespace, &it.name)).collect();
+
+    for (object, row) in source.counted_pods(namespace) {
+        let index = match row.owner.and_then(|owner| by_owner.get(&owner)) {
+            Some(index) => *index,
+            None if Pod::of(object).is_some_and(|it| pod::is_control_plane(it)) => continue,
             None => {
                 families.push(Family::new(source, object));
                 families.len() - 1
             }
         };
-        families[index].adopt(source, object, pod);
+        families[index].adopt(source, object, row);
+        families[index].is_subject |= subjects.iter().any(|it| std::ptr::eq(*it, object));
     }
 
     families.stable_sort_by_key(|family| (family.head.kind() == Kind::Pod, family.head.name()));
     families
-}
-
-fn is_subject(source: &Source<'_>, object: &Object) -> bool {
-    source.options.named().next().is_some()
-        && source.options.is_subject(object.kind(), object.namespace(), object.name())
 }
 
 impl<'a> Family<'a> {
@@ -191,14 +194,13 @@ impl<'a> Family<'a> {
         Self { head, pods: Vec::new(), spread, is_subject: false, active: 0, ready: 0 }
     }
 
-    fn adopt(&mut self, source: &Source<'_>, object: &'a Object, pod: &Pod) {
-        let (lane, mark) = pod::place(source, pod);
-        self.spread.count(lane, mark);
+    fn adopt(&mut self, source: &Source<'_>, object: &'a Object, row: &Row) {
+        let place = source.seating.place_of(row);
+        self.spread.count(place.lane, place.mark(row.mark, row.has_ended));
         self.pods.push(object);
-        self.is_subject |= is_subject(source, object);
-        if mark == Mark::Ready || pod.is_active() {
+        if row.is_active {
             self.active += 1;
-            self.ready += u32::from(mark == Mark::Ready || pod.is_ready());
+            self.ready += u32::from(row.mark == Mark::Ready);
         }
     }
 

@@ -30,7 +30,13 @@ pub fn picture(
         options.kept.insert(0, key.clone());
         options.show.ruler |= key.kind == Kind::Pod;
     }
-    Picture::of_lists(session.cluster(), &|kind| context.objects(kind), options)
+    match context.active {
+        Some(active) => {
+            let census = active.object_cache.census(active.session.cluster());
+            Picture::of_lists(session.cluster(), &|kind| context.objects(kind), census, options)
+        }
+        None => Picture::of(session.cluster(), options),
+    }
 }
 
 /// Nothing is selected in it, and nothing has just changed.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::{FastMap, SimTime, SortedMap};
 use podlab_model::{Kind, Object, Pod, Resource};
+use podlab_picture::Census;
 use podlab_session::access::Credentials;
 use podlab_session::{Cluster, Session};
 
@@ -24,6 +25,7 @@ pub struct ObjectCache {
     /// Each with the [`Cluster::visible_revision`] of its kind.
     lists: SortedMap<Kind, OnceCell<(u64, Vec<Object>)>>,
     by_node: OnceCell<FastMap<Arc<str>, Vec<Arc<Pod>>>>,
+    census: OnceCell<Census>,
 }
 
 impl ObjectCache {
@@ -51,6 +53,7 @@ impl ObjectCache {
         // Both are made from the list of Pods.
         if self.lists[&Kind::Pod].get().is_none() {
             self.by_node.take();
+            self.census.take();
         }
     }
 
@@ -62,6 +65,10 @@ impl ObjectCache {
                 .get_or_init(|| (cluster.visible_revision(kind), cluster.visible_objects(kind)));
             objects.as_slice()
         })
+    }
+
+    pub(crate) fn census(&self, cluster: &Cluster) -> &Census {
+        self.census.get_or_init(|| Census::of(self.objects(Kind::Pod, cluster)))
     }
 
     /// The Pods of a node; under the empty name those without a node.

@@ -121,7 +121,7 @@ pub fn of(context: &Context<'_>, lives: &Digest<Lives>, client: &str) -> Vec<Vec
     }
 
     let (list, options) = (|kind| context.objects(kind), Options::default());
-    let picture = Picture::of_lists(cluster, &list, &options);
+    let picture = Picture::of_lists(cluster, &list, active.object_cache.census(cluster), &options);
     let Some(service) = service_of(&picture, client) else { return Vec::new() };
 
     let lives = lives.read(active, ());
