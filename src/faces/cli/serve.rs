@@ -5,7 +5,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
 
-use podlab_cluster::{Addon, ClusterSpec, NetworkSpec, NodePool};
+use podlab_cluster::{Addon, ClusterSpec, Delays, NetworkSpec, NodePool};
 use podlab_engine::SimDuration;
 use podlab_model::time;
 use podlab_network::Plugin;
@@ -31,6 +31,10 @@ const ADDON_SECONDS: u32 = 45;
 /// A larger cluster is not for tutorials, and a Pod of the network plugin on each node delays its
 /// start by many seconds.
 const KIND_NODES_MAX: u32 = 100;
+/// A request to a bare cluster takes less simulated time than a real client needs to send the next
+/// one. With a data centre's delays, a long run of writes would soon have to wait for the clock.
+const NETWORK_MICROS: u64 = 50;
+const DISK_MICROS: u64 = 200;
 
 /// Serves until SIGTERM or Ctrl-C.
 ///
@@ -95,6 +99,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         nodes: vec![pool(args)],
         born: Some(start_time(0)),
         addons: args.addons.clone(),
+        delays: Delays { network: NETWORK_MICROS, disk: DISK_MICROS, ..Delays::default() },
         ..ClusterSpec::default()
     };
 
@@ -284,6 +289,19 @@ mod tests {
                 kubectl(cluster, "label pod client access=a", None);
             }
         }
+    }
+
+    #[test]
+    fn a_thousand_writes_to_a_bare_cluster_take_less_than_a_simulated_second() {
+        let cluster = &mut served("");
+        let object =
+            |it| format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: c{it}}}\n---\n");
+        let stdin = Some((0..1_000).map(object).collect());
+        let line = "create -f -".to_owned();
+        cluster.submit(Input::Kubectl { invocation: 1, line, files: Arc::default(), stdin });
+
+        cluster.run_until(cluster.now() + SimDuration::from_secs(1));
+        assert!(cluster.outcome_of(1).unwrap().1.ends_with("configmap/c999 created\n"));
     }
 
     #[test]
