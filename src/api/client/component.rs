@@ -235,3 +235,17 @@ impl Ctx<'_> {
         Cause { parent: self.cause, at: self.now, actor, verb, object, text }
     }
 }
+
+/// Like [`Ctx::record`], with a value that readers of the trace can ask for in place of the text.
+pub fn record_with<D: std::any::Any + PartialEq + Send + Sync>(
+    ctx: &mut Ctx<'_>,
+    verb: &'static str,
+    object: Arc<str>,
+    text: Arc<str>,
+    detail: D,
+) {
+    if ctx.trace.is_recording() {
+        let cause = ctx.new_cause(verb, object, text);
+        ctx.cause = ctx.trace.record_with(cause, detail);
+    }
+}

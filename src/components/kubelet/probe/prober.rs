@@ -273,10 +273,14 @@ impl<'a> Prober<'a> {
             (ProbeKind::Readiness, _) => self.set_ready(is_good, scope),
             (ProbeKind::Startup | ProbeKind::Liveness, false) => {
                 let text = format!("{} probe failed {run} times in a row", kind.as_str());
-                scope.ctx.record(
-                    CauseVerb::ProbeFailed.as_str(),
-                    self.slot.trace_path(self.pod),
-                    text,
+                let (verb, object) =
+                    (CauseVerb::ProbeFailed.as_str(), self.slot.trace_path(self.pod));
+                podlab_client::component::record_with(
+                    scope.ctx,
+                    verb,
+                    object.into(),
+                    text.into(),
+                    kind,
                 );
                 self.set_unhealthy(kind, probe.termination_grace_period_seconds)
             }

@@ -12,7 +12,6 @@ use super::guess::{self, Aspect};
 use super::rehearsal::{Rehearsal, Stage};
 use super::site::{Member, last_probe_warning, latest_warning};
 use super::{cpu, dependency, probe_failure, settings};
-use crate::CauseVerb;
 use crate::diagnosis::Health;
 use crate::diagnosis::lookup::is_misspelt;
 use crate::diagnosis::message::findings;
@@ -235,11 +234,9 @@ pub(super) fn killer<'c>(member: Member<'c>, instance: &Instance) -> Option<Chec
 
     // A worker's chain goes back through all its restarts, so the failure has to be of this life.
     let started_at = instance.started_at?;
-    let causes = member.cluster().trace().chain(signal.cause).map(|(_, cause)| cause);
-    let mut own = causes.take_while(|cause| cause.at >= started_at);
-    let failure = own.find(|cause| CauseVerb::ProbeFailed.is_of(cause))?;
-
-    let kind = ProbeKind::ALL.into_iter().find(|kind| failure.text.starts_with(kind.as_str()))?;
+    let trace = member.cluster().trace();
+    let mut own = trace.chain(signal.cause).take_while(|(_, cause)| cause.at >= started_at);
+    let kind = *own.find_map(|(id, _)| trace.detail::<ProbeKind>(id))?;
     Check::of(member, kind)
 }
 
