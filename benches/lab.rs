@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use divan::Bencher;
 use podlab::scenario::Run;
-use podlab_lab::{Comparison, Experiment, Programme};
+use podlab_lab::{Comparison, Programme, Rehearsal};
 use podlab_scenario::catalog;
 use podlab_scenario::failure::{self, Plan};
 
@@ -30,8 +30,7 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
 
     bencher.bench_local(|| {
         let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
-        let outcome =
-            Experiment::new(&cluster, &plan).finish().expect("it can be caused").outcome();
+        let outcome = Rehearsal::new(&cluster, &plan).finish().expect("it can be caused").outcome();
         Comparison::new(Arc::clone(run.scenario()), &cluster, plan, outcome).finish()
     });
 }

@@ -1,4 +1,4 @@
-# The sentences of an account. `Fact` in src/learning/lab/fact.rs lists their values.
+# The sentences of an account. `Fact` in src/learning/lab/account/fact.rs lists their values.
 lab-command = You run `{ $command }`.
 lab-scenario-command = The scenario runs `{ $command }`.
 lab-fault = { $fault ->

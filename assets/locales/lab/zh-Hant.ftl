@@ -1,4 +1,4 @@
-# The sentences of an account. `Fact` in src/learning/lab/fact.rs lists their values.
+# The sentences of an account. `Fact` in src/learning/lab/account/fact.rs lists their values.
 lab-command = 你執行了 `{ $command }`。
 lab-scenario-command = 情境執行了 `{ $command }`。
 lab-fault = `fault { $fault } { $target }` 生效了。

@@ -9,7 +9,7 @@ use podlab_scenario::visitors;
 pub use podlab_scenario::visitors::RATE;
 
 use crate::account::{Account, is_unreached};
-use crate::experiment::{Experiment, ExperimentError};
+use crate::rehearsal::{LabError, Rehearsal};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
 pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
@@ -27,12 +27,12 @@ pub fn try_all(
     cluster: &Cluster,
     workload: &ObjectKey,
     path: Option<&str>,
-) -> [Result<Account, ExperimentError>; 4] {
+) -> [Result<Account, LabError>; 4] {
     let survey = Survey::around(cluster, workload);
     let visited = survey.first_with_service().map(|site| with_visitors(cluster, site, path));
     let try_one = |failure: &Failure| {
         let plan = Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0);
-        Experiment::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).finish()
+        Rehearsal::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).finish()
     };
     FAILURES.map(|name| {
         try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))

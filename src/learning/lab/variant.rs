@@ -11,7 +11,7 @@ use podlab_model::yaml;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{self, Plan, Target};
 
-use crate::experiment::ExperimentError;
+use crate::rehearsal::LabError;
 
 /// What an experiment takes over from the scenario in which it was tried.
 const SURROUNDINGS: [&str; 6] = ["cluster", "settle", "images", "behaviours", "files", "load"];
@@ -24,13 +24,13 @@ pub fn with_masters(
     scenario: &Scenario,
     cluster: &Cluster,
     masters: u32,
-) -> Result<Arc<Scenario>, ExperimentError> {
+) -> Result<Arc<Scenario>, LabError> {
     let mut file = file_of(scenario)?;
     file["spec"]["cluster"]["controlPlanes"] = masters.into();
     file["spec"]["manifests"] = manifests(cluster).into();
 
     let changed = podlab_scenario::load_stored(&scenario.source, &yaml::write(&file));
-    changed.map(Arc::new).map_err(|error| ExperimentError::Refused(error.to_string()))
+    changed.map(Arc::new).map_err(|error| LabError::Refused(error.to_string()))
 }
 
 /// The text of an experiment in which the plan strikes the application of `before`.
@@ -42,7 +42,7 @@ pub fn experiment_file(
     before: &Cluster,
     plan: &Plan,
     name: &str,
-) -> Result<String, ExperimentError> {
+) -> Result<String, LabError> {
     let old = file_of(scenario)?;
     let kept = SURROUNDINGS.into_iter().filter_map(|it| Some((it, old["spec"].get(it)?.clone())));
     let mut spec = Value::from_iter(kept);
@@ -55,7 +55,7 @@ pub fn experiment_file(
 
     // The file has the failure itself only where its name alone would mean something else.
     let original = failure::find(scenario, &plan.failure.name);
-    let original = original.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+    let original = original.map_err(|error| LabError::Refused(error.to_string()))?;
     let fresh = Plan::new(original, before, target_to_repeat(plan).as_deref());
     let repeat = plan.to_repeat();
     if !failure::built_in().contains(original) || !fresh.is_ok_and(|it| it.to_repeat() == repeat) {
@@ -82,9 +82,9 @@ pub fn target_to_repeat(plan: &Plan) -> Option<String> {
     })
 }
 
-fn file_of(scenario: &Scenario) -> Result<Value, ExperimentError> {
+fn file_of(scenario: &Scenario) -> Result<Value, LabError> {
     let documents = yaml::read(&scenario.source, &scenario.text);
-    let documents = documents.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+    let documents = documents.map_err(|error| LabError::Refused(error.to_string()))?;
     let own = documents.into_iter().map(|it| it.value).find(|it| it["kind"] == "Scenario");
-    own.ok_or_else(|| ExperimentError::Refused(format!("{} is no scenario file", scenario.source)))
+    own.ok_or_else(|| LabError::Refused(format!("{} is no scenario file", scenario.source)))
 }

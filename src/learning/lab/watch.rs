@@ -6,13 +6,13 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Plan, Progress};
 
-use crate::account::{Account, Action, actions, is_troubled};
-use crate::secrets::Secrets;
+use crate::account::{Account, Action, Secrets, actions, is_troubled};
 use crate::twin::Twin;
 
 /// A command that leaves no cause in the trace, such as one over ssh, is not waited for any longer.
 const STRIKE_TIME_MAX: SimDuration = SimDuration::from_secs(2);
 
+/// A failure from its first command on. Until it has struck, it has no account.
 #[derive(Clone)]
 pub struct Watch {
     /// `None` for a command that somebody has typed.
@@ -76,6 +76,7 @@ impl Watch {
         }
     }
 
+    /// For a command or a fault that has happened at `at`, and needs no script.
     pub(crate) fn of_action(before: &Cluster, at: SimTime, twin: Option<Twin>) -> Self {
         let stage = Stage::Begun(Box::new(Account::begin(before, at, None, twin)));
         Self {
@@ -110,36 +111,45 @@ impl Watch {
         Some(account)
     }
 
+    /// Takes in what has happened since the last call.
     pub(crate) fn observe(&mut self, cluster: &Cluster) {
-        if let Stage::Preparing(preparation) = &mut self.stage {
-            let Preparation { before, twin, strikes_at } = &mut **preparation;
-            let strike = actions(cluster, before.trace().len()).next().map(|action| action.at);
-            let is_late = cluster.now().since(before.now()) >= STRIKE_TIME_MAX;
-            match Progress::of(cluster, self.scripts[0]) {
-                Progress::Preparing => *before = cluster.clone(),
-                Progress::Refused(error) => {
-                    self.stage = Stage::Refused(Secrets::of(cluster).hide(&error))
-                }
-                Progress::Running if strike.is_none() && !is_late => {}
-                _ => {
-                    let at = strikes_at.or(strike).unwrap_or(before.now());
-                    let account = Account::begin(before, at, self.plan.as_deref(), twin.take());
-                    self.stage = Stage::Begun(Box::new(account));
-                }
+        self.await_strike(cluster);
+        self.follow_scripts(cluster);
+    }
+
+    fn await_strike(&mut self, cluster: &Cluster) {
+        let Stage::Preparing(preparation) = &mut self.stage else { return };
+        let Preparation { before, twin, strikes_at } = &mut **preparation;
+        let strike = actions(cluster, before.trace().len()).next().map(|action| action.at);
+        let is_late = cluster.now().since(before.now()) >= STRIKE_TIME_MAX;
+
+        match Progress::of(cluster, self.scripts[0]) {
+            Progress::Preparing => *before = cluster.clone(),
+            Progress::Refused(error) => {
+                self.stage = Stage::Refused(Secrets::of(cluster).hide(&error))
+            }
+            Progress::Running if strike.is_none() && !is_late => {}
+            _ => {
+                let at = strikes_at.or(strike).unwrap_or(before.now());
+                let account = Account::begin(before, at, self.plan.as_deref(), twin.take());
+                self.stage = Stage::Begun(Box::new(account));
             }
         }
+    }
 
+    fn follow_scripts(&mut self, cluster: &Cluster) {
         let Stage::Begun(account) = &mut self.stage else { return };
         account.observe(cluster, !self.scripts.is_empty());
+
         self.scripts.retain(|script| {
             match Progress::of(cluster, *script) {
                 Progress::Preparing | Progress::Running => return true,
                 Progress::Done => {}
-                Progress::CheckFailed(error) => account.note_error(cluster.now(), &error, true),
+                Progress::CheckFailed(error) => account.note_failed_check(cluster.now(), &error),
                 // The repair has cut it short.
                 Progress::Refused(_) if self.is_repaired && Some(*script) == self.cause => {}
                 Progress::Refused(error) => {
-                    account.note_error(cluster.now(), &error, false);
+                    account.note_error(cluster.now(), &error);
                     if Some(*script) == self.cause {
                         self.late_refusal = Some(account.secrets.hide(&error));
                     }

@@ -2,7 +2,7 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Account, Experiment};
+use podlab_lab::{Account, Rehearsal};
 use podlab_model::core::Event;
 use podlab_model::time::sim_time;
 
@@ -12,8 +12,8 @@ use crate::harness::slow;
 /// The account, and the cluster at its end.
 fn try_in(scenario: &str, failure: &str) -> (Account, Cluster) {
     let before = open(scenario).cluster().clone();
-    let mut experiment = Experiment::new(&before, &plan(failure, &before).unwrap());
-    (experiment.finish().unwrap(), experiment.cluster().clone())
+    let mut rehearsal = Rehearsal::new(&before, &plan(failure, &before).unwrap());
+    (rehearsal.finish().unwrap(), rehearsal.cluster().clone())
 }
 
 /// On the cluster's clock.
@@ -141,7 +141,7 @@ fn a_failure_can_have_happened_before_the_learner_arrives() {
 }
 
 fn account_of(name: &str, cluster: &podlab_cluster::Cluster) -> String {
-    told(&Experiment::new(cluster, &plan(name, cluster).unwrap()).finish().unwrap())
+    told(&Rehearsal::new(cluster, &plan(name, cluster).unwrap()).finish().unwrap())
 }
 
 #[slow]
@@ -165,7 +165,7 @@ fn masters_are_not_counted_among_the_nodes_that_a_toleration_would_open() {
 #[test]
 fn a_failure_of_the_database_costs_orders_and_no_pages() {
     for failure in ["database-down", "volume-full", "claim-deleted"] {
-        let account = Experiment::new(lab(), &plan(failure, lab()).unwrap()).finish().unwrap();
+        let account = Rehearsal::new(lab(), &plan(failure, lab()).unwrap()).finish().unwrap();
         let [visitors, orders] = account.clients() else { panic!("the lab has two clients") };
         let text = told(&account);
 

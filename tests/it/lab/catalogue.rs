@@ -3,7 +3,7 @@
 use podlab_app::locale::Locale;
 use podlab_cluster::Cluster;
 use podlab_explain::diagnosis::{self, Message, Sentences, Subject, Value};
-use podlab_lab::{Experiment, Fact};
+use podlab_lab::{Fact, Rehearsal};
 use podlab_scenario::failure::{self, Failure, Need, PlanError};
 use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
@@ -65,15 +65,15 @@ fn break_and_repair<'f>(
             plan => plan.unwrap(),
         };
 
-        let mut experiment = Experiment::new(cluster, &plan);
-        match experiment.finish().map(|account| told(&account)) {
+        let mut rehearsal = Rehearsal::new(cluster, &plan);
+        match rehearsal.finish().map(|account| told(&account)) {
             Ok(text) if symptoms(name).iter().any(|symptom| text.contains(symptom)) => {}
             other => wrong += &format!("{name} lacks its symptom: {other:?}\n"),
         }
 
-        experiment.undo();
-        let repaired = experiment.finish();
-        let unwell = diagnosis::unwell(experiment.cluster(), 10);
+        rehearsal.undo();
+        let repaired = rehearsal.finish();
+        let unwell = diagnosis::unwell(rehearsal.cluster(), 10);
         let is_healthy = match &repaired {
             // No command brings deleted data back, so the application may answer with errors.
             Ok(_) if name == "claim-deleted" => {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Comparison, Effect, Experiment, production};
+use podlab_lab::{Comparison, Effect, Rehearsal, production};
 use podlab_scenario::failure::{self, Failure, Plan, Script, Starter};
 use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, Run, catalog};
@@ -13,7 +13,7 @@ use super::{kiosk, lab, open, plan};
 use crate::harness::slow;
 
 fn compare(cluster: &Cluster, plan: Arc<Plan>) -> Comparison {
-    let baseline = Experiment::new(cluster, &plan).finish().unwrap().outcome();
+    let baseline = Rehearsal::new(cluster, &plan).finish().unwrap().outcome();
     Comparison::new(catalog::lab().unwrap(), cluster, plan, baseline).finish()
 }
 
@@ -90,12 +90,12 @@ fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_any_application() {
     let nothing: Failure = serde_json::from_value(nothing).unwrap();
 
     for sound in applications().chain([lab().clone()]) {
-        let mut pending = Experiment::new(&sound, &plan("pending-selector", &sound).unwrap());
+        let mut pending = Rehearsal::new(&sound, &plan("pending-selector", &sound).unwrap());
         pending.finish().unwrap();
 
         for cluster in [&sound, pending.cluster()] {
             let plan = Arc::new(Plan::new(&nothing, cluster, None).unwrap());
-            let account = Experiment::new(cluster, &plan).finish().unwrap();
+            let account = Rehearsal::new(cluster, &plan).finish().unwrap();
             let outcome = account.outcome();
             assert_eq!(account.moments(), []);
             assert_eq!(
@@ -154,7 +154,7 @@ fn the_best_protection_helps_when_it_is_really_applied() {
         cluster.submit(script.into_input(&cluster, Starter::Learner));
         let cluster = later(&cluster, 120_000);
         let again = Arc::new(first.again(&cluster).unwrap());
-        let outcome = Experiment::new(&cluster, &again).finish().unwrap().outcome();
+        let outcome = Rehearsal::new(&cluster, &again).finish().unwrap().outcome();
 
         assert!(comparison.range(&[outcome]).most < comparison.range(comparison.reference()).least);
         applied += 1;

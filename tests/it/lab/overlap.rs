@@ -4,7 +4,7 @@ use std::sync::{Arc, LazyLock};
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Account, Comparison, Ending, Experiment, ExperimentError, Programme};
+use podlab_lab::{Account, Comparison, Ending, LabError, Programme, Rehearsal};
 use podlab_scenario::failure::{self, Plan};
 use podlab_scenario::{Run, catalog};
 
@@ -35,7 +35,7 @@ fn after(name: &str) -> Cluster {
 }
 
 fn account(name: &str, cluster: &Cluster) -> Account {
-    Experiment::new(cluster, &plan(name, cluster)).finish().unwrap()
+    Rehearsal::new(cluster, &plan(name, cluster)).finish().unwrap()
 }
 
 fn nothing_is_inherited_from(first: &str) {
@@ -70,10 +70,10 @@ fn nothing_is_inherited_from(first: &str) {
 
         // Its cure brings back the cluster as the first failure has left it.
         if outcome.recovered_after.is_none() {
-            let mut experiment = Experiment::new(&broken, &plan(second, &broken));
-            experiment.finish().unwrap();
-            experiment.undo();
-            let cured = experiment.finish().unwrap();
+            let mut rehearsal = Rehearsal::new(&broken, &plan(second, &broken));
+            rehearsal.finish().unwrap();
+            rehearsal.undo();
+            let cured = rehearsal.finish().unwrap();
             assert!(
                 matches!(cured.ending(), Some(Ending::Recovered { .. })),
                 "{context}{}",
@@ -134,10 +134,7 @@ fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
 
     assert!(!comparison.alternatives.is_empty());
     for alternative in comparison.alternatives {
-        assert_eq!(
-            alternative.series.result,
-            Some(Err(ExperimentError::BrokenBefore("web".into())))
-        );
+        assert_eq!(alternative.series.result, Some(Err(LabError::BrokenBefore("web".into()))));
     }
 }
 

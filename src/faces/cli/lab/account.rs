@@ -12,7 +12,7 @@ use podlab_app::lab::report::{Report, Sentence};
 use podlab_app::lab::words::{self, whole_seconds};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
-use podlab_lab::{Account, Comparison, Effect, Experiment, Outcome, Range, Series, production};
+use podlab_lab::{Account, Comparison, Effect, Outcome, Range, Rehearsal, Series, production};
 use podlab_scenario::failure::{self, Plan, Survey};
 
 use super::{Break, Stage};
@@ -43,7 +43,7 @@ pub(super) fn print(
     let cluster = production::with_visitors(&stage.cluster, &site, args.path.as_deref());
 
     let plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
-    let account = Experiment::new(&cluster, &plan).finish();
+    let account = Rehearsal::new(&cluster, &plan).finish();
     let account = account.map_err(|error| {
         Failure::input(format!("{} cannot be caused here: {error}", failure.name))
     })?;

@@ -11,7 +11,7 @@ use podlab_app::text::{fit, width};
 use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
 use podlab_lab::production::{self, FAILURES, RATE};
-use podlab_lab::{Account, ExperimentError};
+use podlab_lab::{Account, LabError};
 use podlab_model::ObjectKey;
 
 use super::account::with_costs;
@@ -22,7 +22,7 @@ use crate::failure::Failure;
 
 const CELL_COLUMNS: usize = 18;
 
-type Tried = Result<Account, ExperimentError>;
+type Tried = Result<Account, LabError>;
 
 pub(super) fn print(
     args: &Break,

@@ -8,8 +8,8 @@ use podlab_lab::{Account, Ending, Follower, whole_seconds};
 pub(super) fn follow(follower: &Follower, at: SimTime, known: Effect) -> Effect {
     let failed = Effect::Impossible(Hindrance::CommandFailed);
     match (known, follower.watch_since(at)) {
-        (Effect::Repairing, _) if follower.is_undoing() => known,
-        (Effect::Repairing, _) if follower.refusal().is_some() => failed,
+        (Effect::Repairing, _) if follower.repairs().is_running() => known,
+        (Effect::Repairing, _) if follower.repairs().refusal().is_some() => failed,
         (Effect::Repairing, _) => Effect::Repaired,
         (Effect::Preparing | Effect::Happened(_), Some(watch)) => match watch.account() {
             _ if watch.has_failed() => failed,

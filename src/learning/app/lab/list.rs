@@ -69,7 +69,7 @@ enum Section {
 enum Row<'a> {
     Account,
     Harden,
-    Undo(&'a Arc<Plan>),
+    Repair(&'a Arc<Plan>),
     Heading { section: Section, hidden: usize },
     Failure(&'a Failure),
     Fault(FaultRow),
@@ -79,7 +79,7 @@ enum Row<'a> {
 enum RowKey {
     Account,
     Harden,
-    Undo(String, Option<ObjectKey>),
+    Repair(String, Option<ObjectKey>),
     Heading(Section),
     Failure(String),
     Fault(&'static str),
@@ -89,7 +89,7 @@ enum RowKey {
 pub enum Choice {
     Break(Box<Plan>),
     RepairAndBreak(NextFailure),
-    Undo(Arc<Plan>),
+    Repair(Arc<Plan>),
     ShowAccount,
     OpenLab,
     OpenHarden,
@@ -103,7 +103,7 @@ impl Row<'_> {
         match self {
             Self::Account => RowKey::Account,
             Self::Harden => RowKey::Harden,
-            Self::Undo(plan) => RowKey::Undo(plan.failure.name.clone(), plan.target.clone()),
+            Self::Repair(plan) => RowKey::Repair(plan.failure.name.clone(), plan.target.clone()),
             Self::Heading { section, .. } => RowKey::Heading(*section),
             Self::Failure(failure) => RowKey::Failure(failure.name.clone()),
             Self::Fault(row) => RowKey::Fault(row.caption()),
@@ -170,7 +170,7 @@ impl List {
         Some(match rows.swap_remove(self.cursor(context, &rows)?) {
             Row::Account => Choice::ShowAccount,
             Row::Harden => Choice::OpenHarden,
-            Row::Undo(plan) => Choice::Undo(Arc::clone(plan)),
+            Row::Repair(plan) => Choice::Repair(Arc::clone(plan)),
             Row::Heading { section, .. } => {
                 self.unfold(section, !self.unfolded.contains(&section));
                 return None;
@@ -220,7 +220,7 @@ impl List {
             (Some(chosen), _) => row.key() == *chosen,
             (None, Row::Account) => false,
             (None, Row::Harden) => !self.words.is_empty(),
-            (None, Row::Undo(_)) => self.around.is_none(),
+            (None, Row::Repair(_)) => self.around.is_none(),
             (None, Row::Heading { .. }) => !is_meant,
             (None, Row::Failure(_)) => is_meant,
             (None, Row::Fault(row)) => is_meant || row.first.is_repair || !row.others.is_empty(),
@@ -332,7 +332,7 @@ impl List {
         let has_account = is_open && lab.follower.account().is_some_and(|it| it.length() > 1);
         let mut rows =
             Vec::from_iter((has_account && self.around.is_none()).then_some(Row::Account));
-        rows.extend(lab.follower.broken().iter().rev().map(Row::Undo).chain(first));
+        rows.extend(lab.follower.repairs().broken().iter().rev().map(Row::Repair).chain(first));
         match self.around {
             Some(TopologyItem::Component { .. }) => {
                 rows.extend(faults.into_iter().chain(failures.into_iter().map(Row::Failure)))
@@ -397,7 +397,7 @@ impl List {
             Row::Harden => {
                 (vec![LabBlock::say(context.text("board-about"), Meaning::Text)], "key-open")
             }
-            Row::Undo(plan) => {
+            Row::Repair(plan) => {
                 let commands =
                     context.active?.view.lab.follower.repair_commands(plan, context.cluster()?);
                 (vec![LabBlock::commands(&commands)], "key-lab-repair")
@@ -430,7 +430,7 @@ impl List {
         failure: &Failure,
         pane: &mut Pane,
     ) -> Option<String> {
-        let broken = context.active?.view.lab.follower.broken();
+        let broken = context.active?.view.lab.follower.repairs().broken();
         let repair =
             repairs::titles(context, broken).filter(|_| repairs_first(context)).map(|titles| {
                 LabBlock::Remark {
@@ -492,7 +492,7 @@ fn block(
     let (look, title, detail) = match row {
         Row::Account => (RowLook::Account, context.text("lab-what-happened"), None),
         Row::Harden => (RowLook::Account, context.text("board-home"), None),
-        Row::Undo(plan) => {
+        Row::Repair(plan) => {
             let title = context
                 .sentence("lab-undo-title", &[("title", words::title(locale, &plan.failure))]);
             (RowLook::Repair, title, plan.target.as_ref().map(|it| it.name.to_string()))
@@ -558,6 +558,7 @@ fn is_in_an_undo(repair: &Fault, active: &ActiveSession) -> bool {
         .view
         .lab
         .follower
+        .repairs()
         .broken()
         .iter()
         .any(|plan| plan.commands(&plan.failure.undo).contains(&line))

@@ -94,13 +94,13 @@ pub(super) enum Step {
 /// Whether a new failure would meet an earlier one. In a lesson, that may be what the story wants.
 pub(super) fn are_due(follower: &Follower, session: &Session) -> bool {
     let is_open = follower.trouble().is_some_and(|it| it.is_learners && !it.watch.has_ended());
-    session.lesson().is_sandbox() && (is_open || !follower.broken().is_empty())
+    session.lesson().is_sandbox() && (is_open || !follower.repairs().broken().is_empty())
 }
 
 impl Repairs {
     pub(super) fn before(next: NextFailure, follower: &Follower, session: &Session) -> Self {
         // In a lesson, the story may want the other failures.
-        let mut plans = follower.broken().to_vec();
+        let mut plans = follower.repairs().broken().to_vec();
         plans.retain(|it| session.lesson().is_sandbox() || it.failure.name == next.name);
 
         let is_repeat = next.repeat.is_some();
@@ -120,16 +120,16 @@ impl Repairs {
     pub(super) fn step(&mut self, follower: &Follower, session: &Session) -> Step {
         let Stage::Repairing { next, left, until } = &mut self.stage else { return Step::GiveUp };
         let (cluster, now) = (session.cluster(), session.present());
-        if now < *until && (follower.is_undoing() || *left == 0 && is_troubled(cluster)) {
+        if now < *until && (follower.repairs().is_running() || *left == 0 && is_troubled(cluster)) {
             return Step::Wait;
         }
         if let Some(index) = left.checked_sub(1) {
             (*left, *until) = (index, now + RECOVERY_TIME_MAX);
-            return Step::Run(follower.to_undo(&self.plans[index], cluster));
+            return Step::Run(follower.to_repair(&self.plans[index], cluster));
         }
 
         let after = follower.trouble().map_or(0, |trouble| trouble.number);
-        let step = match follower.refusal().filter(|_| self.has_started_protection) {
+        let step = match follower.repairs().refusal().filter(|_| self.has_started_protection) {
             Some(error) => Err(error.to_owned()),
             None => next.next_step(session).map_err(|error| error.to_string()),
         };

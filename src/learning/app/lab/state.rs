@@ -6,7 +6,7 @@ use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
 use podlab_cluster::workstation::HOME;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Account, ExperimentError, Follower, Programme, Trouble, variant};
+use podlab_lab::{Account, Follower, LabError, Programme, Trouble, variant};
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Script, Starter};
 use podlab_scenario::own_files::{SaveError, to_save};
@@ -71,7 +71,7 @@ pub enum LabCommand {
     /// Unfolds the account of this entry of the programme.
     ChooseEntry(usize),
     Board(BoardCommand),
-    Undo(Arc<Plan>),
+    Repair(Arc<Plan>),
     Skip,
     /// Ends the look at a moment, which has paused time.
     ReturnToPresent,
@@ -118,7 +118,7 @@ impl Lab {
     #[must_use]
     pub fn undoable(&self) -> Option<&Arc<Plan>> {
         let plan = self.plan()?;
-        self.follower.broken().iter().find(|broken| broken.is_like(plan))
+        self.follower.repairs().broken().iter().find(|broken| broken.is_like(plan))
     }
 
     #[must_use]
@@ -150,14 +150,14 @@ impl Lab {
         &self,
         session: &Session,
         masters: u32,
-    ) -> Result<Option<(Session, Self)>, ExperimentError> {
+    ) -> Result<Option<(Session, Self)>, LabError> {
         let runs = self.follower.runs();
         let Some((before, next)) = runs.before_last().zip(self.again(session, None)) else {
             return Ok(None);
         };
         let scenario = variant::with_masters(session.scenario(), before, masters)?;
         let new = Session::open(scenario, before.seed().0);
-        let mut new = new.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+        let mut new = new.map_err(|error| LabError::Refused(error.to_string()))?;
         new.pace_mut().set_speed(session.pace().speed());
 
         let mut lab = Self { follower: Follower::after(runs.clone()), ..Self::default() };
@@ -169,7 +169,7 @@ impl Lab {
     ///
     /// # Errors
     /// When the scenario cannot be written as an experiment.
-    pub fn save(&self, session: &mut Session) -> Result<Option<String>, ExperimentError> {
+    pub fn save(&self, session: &mut Session) -> Result<Option<String>, LabError> {
         let runs = self.follower.runs();
         let Some((plan, before)) = runs.last_plan().zip(runs.before_last()) else {
             return Ok(None);
@@ -234,10 +234,10 @@ impl Lab {
                 self.skip = Some(Skip::Repairs);
             }
             LabCommand::ChooseEntry(index) => self.chosen_entry = Some(index),
-            LabCommand::Undo(plan) => {
+            LabCommand::Repair(plan) => {
                 session.look_at_present();
                 self.repairs = Repairs::default();
-                self.start(session, self.follower.to_undo(&plan, session.cluster()));
+                self.start(session, self.follower.to_repair(&plan, session.cluster()));
             }
             LabCommand::Skip => {
                 session.look_at_present();
@@ -343,11 +343,11 @@ impl Lab {
             }
             Deed::RepairLast => {
                 self.follower.recall_broken(session);
-                let Some(plan) = self.follower.broken().last() else {
+                let Some(plan) = self.follower.repairs().broken().last() else {
                     return (Effect::Impossible(Hindrance::NothingToRepair), None);
                 };
                 let text = tell("class-failure-repaired", &plan.failure);
-                (self.follower.to_undo(plan, session.cluster()), Effect::Repairing, text)
+                (self.follower.to_repair(plan, session.cluster()), Effect::Repairing, text)
             }
         };
 

@@ -16,7 +16,9 @@ pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>>
     };
     match Vec::from_iter(line.split_whitespace())[..] {
         ["again"] => Some(vec![LabCommand::RunAgain]),
-        ["repair"] => Some(vec![LabCommand::Undo(lab.follower.broken().last()?.clone())]),
+        ["repair"] => {
+            Some(vec![LabCommand::Repair(lab.follower.repairs().broken().last()?.clone())])
+        }
         ["save"] => Some(vec![LabCommand::Save]),
         ["protect", number] => choose(number, None),
         ["protect", number, value] => choose(number, Some(value.parse().ok()?)),

@@ -7,15 +7,16 @@ use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{Cause, CauseId, SimTime};
 use podlab_explain::pod_termination::split_pod_path;
 use podlab_explain::{Actor, CauseDetail, CauseVerb};
+use podlab_kubelet::probe::ProbeKind;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::{hook_lacks_shell, workload_of};
 use podlab_scenario::script::Effect;
 
 use super::chronicle::Chronicle;
+use super::fact::Fact;
 use super::objects::{Objects, is_meant_to_last};
 use super::shortened;
 use super::stops::{Stopping, Stops};
-use crate::fact::Fact;
 
 /// A fault, or a command that may change something.
 pub(crate) struct Action {
@@ -55,54 +56,55 @@ pub(super) struct Reader<'a> {
 
 impl Reader<'_> {
     pub(super) fn read(&mut self, id: CauseId, cause: &Cause) {
-        if let Some(Fault::NodeDown { node }) = self.cluster.trace().detail(id) {
-            for pod in self.objects.pods().filter(|pod| pod.node_name() == node && pod.is_active())
-            {
-                let fact = Fact::StoppedUnnoticed { name: workload_of(pod).name };
+        if let Some(fault) = self.cluster.trace().detail::<Fault>(id) {
+            self.read_fault(fault, cause.at);
+        }
+
+        let Some((path, container)) = split_pod_path(&cause.object) else { return };
+        let Some(key) = ObjectKey::from_path(path) else { return };
+        let Some(pod) = self.objects.pod(&key) else { return };
+        if let Some(fact) = self.fact(id, cause, &key, pod) {
+            let sequel = self.sequel(&fact, pod, container);
+            for fact in [fact].into_iter().chain(sequel) {
                 self.chronicle.tell_of(pod, cause.at, fact);
-                if pod.metadata.label("k8s-app") == Some("kube-dns") {
-                    self.chronicle.tell(cause.at, Fact::NameServerStopped {});
-                }
             }
         }
 
-        if let Some(Fault::Partition { .. }) = self.cluster.trace().detail(id) {
-            let pods = self.objects.pods().filter(|pod| pod.is_ready());
-            for pod in pods.filter(|pod| self.cluster.is_partitioned(pod.node_name())) {
-                self.chronicle.tell_of(
-                    pod,
-                    cause.at,
-                    Fact::RunsCutOff { name: workload_of(pod).name },
-                );
-            }
-        }
-
-        if let Some((path, container)) = split_pod_path(&cause.object)
-            && let Some(key) = ObjectKey::from_path(path)
-            && let Some(pod) = self.objects.pod(&key)
+        let workload = workload_of(pod);
+        if let Some(CauseDetail::ContainerStopping { grace_seconds, .. }) =
+            self.cluster.trace().detail(id)
+            && self.chronicle.follows(&workload)
         {
-            let workload = workload_of(pod);
-            let detail = self.cluster.trace().detail::<CauseDetail>(id);
-            if let Some(fact) = self.fact(cause, detail, &key, pod) {
-                let sequel = self.sequel(&fact, pod, container);
-                for fact in [fact].into_iter().chain(sequel) {
-                    self.chronicle.tell_of(pod, cause.at, fact);
-                }
-            }
+            self.stops.open.push(Stopping {
+                workload: workload.name,
+                pod: key,
+                container: container.into(),
+                has_siblings: pod.spec.containers.len() > 1,
+                node: pod.node_name().into(),
+                since: cause.at,
+                grace_seconds: *grace_seconds,
+                is_foreign: false,
+            });
+        }
+    }
 
-            if let Some(CauseDetail::ContainerStopping { grace_seconds, .. }) = detail
-                && self.chronicle.follows(&workload)
-            {
-                self.stops.open.push(Stopping {
-                    workload: workload.name,
-                    pod: key,
-                    container: container.into(),
-                    has_siblings: pod.spec.containers.len() > 1,
-                    node: pod.node_name().into(),
-                    since: cause.at,
-                    grace_seconds: *grace_seconds,
-                    is_foreign: false,
-                });
+    /// The API learns nothing of what these faults do to Pods, so no write will tell of it.
+    fn read_fault(&mut self, fault: &Fault, at: SimTime) {
+        for pod in self.objects.pods() {
+            let name = workload_of(pod).name;
+            match fault {
+                Fault::NodeDown { node } if pod.node_name() == node && pod.is_active() => {
+                    self.chronicle.tell_of(pod, at, Fact::StoppedUnnoticed { name });
+                    if pod.metadata.label("k8s-app") == Some("kube-dns") {
+                        self.chronicle.tell(at, Fact::NameServerStopped {});
+                    }
+                }
+                Fault::Partition { .. }
+                    if pod.is_ready() && self.cluster.is_partitioned(pod.node_name()) =>
+                {
+                    self.chronicle.tell_of(pod, at, Fact::RunsCutOff { name });
+                }
+                _ => {}
             }
         }
     }
@@ -127,22 +129,14 @@ impl Reader<'_> {
         }
     }
 
-    fn fact(
-        &self,
-        cause: &Cause,
-        detail: Option<&CauseDetail>,
-        key: &ObjectKey,
-        pod: &Pod,
-    ) -> Option<Fact> {
+    fn fact(&self, id: CauseId, cause: &Cause, key: &ObjectKey, pod: &Pod) -> Option<Fact> {
         let name = workload_of(pod).name;
-        if CauseVerb::ProbeFailed.is_of(cause) {
-            return Some(Fact::ProbeFailed {
-                name,
-                probe: cause.text.split(' ').next()?.to_lowercase(),
-            });
+        let trace = self.cluster.trace();
+        if let Some(probe) = trace.detail::<ProbeKind>(id) {
+            return Some(Fact::ProbeFailed { name, probe: probe.as_str().to_lowercase() });
         }
 
-        Some(match detail? {
+        Some(match trace.detail::<CauseDetail>(id)? {
             CauseDetail::Evicted => Fact::Evicted { name },
             CauseDetail::Deleted => {
                 let reason = pod.condition("DisruptionTarget")?.reason.as_deref();

@@ -9,8 +9,8 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::workload_of;
 
 use super::coincidences::{Coincidences, TOLERANCE};
-use crate::fact::Fact;
-use crate::secrets::Secrets;
+use super::fact::Fact;
+use super::secrets::Secrets;
 
 /// A learner may go on typing commands for hours. The oldest facts are then forgotten.
 const FACTS_MAX: usize = 200;

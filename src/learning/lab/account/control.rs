@@ -10,12 +10,12 @@ use podlab_model::{Kind, Meta, Pod};
 
 use super::chronicle::{Chronicle, Observation};
 use super::control_plane::ControlPlane;
+use super::fact::Fact;
 use super::objects::Objects;
+use super::secrets::Secrets;
 use super::sources::Sources;
 use super::visitors::is_losing;
 use super::writes;
-use crate::fact::Fact;
-use crate::secrets::Secrets;
 use crate::twin::Twin;
 
 #[derive(Clone)]

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, ComponentName, ControlPlaneProblem};
 
 use super::chronicle::Chronicle;
-use crate::fact::Fact;
+use super::fact::Fact;
 
 #[derive(Clone, Debug)]
 pub(super) struct ControlPlane {

@@ -2,7 +2,11 @@
 //!
 //! Each source has a file, and tells the `chronicle` what it has seen: `writes` reads the store,
 //! `causes` the trace, `stops` the machines, `control_plane` the masters and `visitors` the loads.
-//! `cost` adds up for how long things were down.
+//! What they tell is a `fact`, in which `secrets` hides the values of Secrets. `cost` adds up for how
+//! long things were down, and `ending` decides when the account is over.
+//!
+//! The *focus* is the one workload whose Pods an account tells about: the target of the failure, or
+//! else the first to which something happens.
 //!
 //! If something else is broken, a `control` runs beside the cluster: the same, but without the
 //! failure. What happens in both are `coincidences`, and what is lost in both is no cost.
@@ -13,55 +17,46 @@ mod coincidences;
 mod control;
 mod control_plane;
 mod cost;
+mod ending;
+mod fact;
 mod objects;
 mod quotation;
+mod secrets;
 mod sources;
 mod stops;
 mod visitors;
 mod writes;
 
-use podlab_cluster::{Cluster, ComponentName};
+use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime, SortedSet};
-use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
+use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Cost, Plan, Symptom, Target, workload_of};
+use podlab_scenario::failure::{Cost, Plan, Symptom, Target};
 
 pub(crate) use causes::{Action, actions};
 pub use chronicle::{Moment, Sentence, Tone};
 pub use control::is_troubled;
 pub(crate) use control::trouble_in;
 pub use cost::{Anyway, Outcome, whole_seconds};
+pub use ending::Ending;
+pub use fact::{Fact, TEXTS};
 pub(crate) use objects::is_rolled_out;
-pub(crate) use quotation::{in_one_line, shortened};
+pub(crate) use quotation::shortened;
+pub use secrets::Secrets;
 pub use stops::Stop;
 pub use visitors::ClientCount;
 pub(crate) use visitors::is_unreached;
 
-use crate::fact::Fact;
-use crate::secrets::Secrets;
 use crate::twin::Twin;
 use chronicle::Chronicle;
 use control::Control;
 use cost::Downtime;
+use ending::{Evidence, Judge, State};
 use quotation::quotation;
-use sources::{Sources, in_order_of_cause};
+use sources::Sources;
 use visitors::Visitors;
 
-/// All has to be well for this long, unless the failure says otherwise.
-const CALM: SimDuration = SimDuration::from_secs(10);
-/// The same once a container has been restarted, which may well happen again. A liveness probe with
-/// the default settings takes 30 s to fail.
-const CALM_AFTER_RESTART: SimDuration = SimDuration::from_secs(45);
-/// A failure is called lasting no sooner than this, and only if nothing is being waited for.
-const PATIENCE: SimDuration = SimDuration::from_secs(120);
-const SILENCE: SimDuration = SimDuration::from_secs(45);
-/// What *why* calls on its way gets this long after the last news. Source: the default of a
-/// Deployment's `progressDeadlineSeconds`.
-const PROGRESS_MAX: SimDuration = SimDuration::from_secs(600);
-/// No wait is sat through for longer.
-const WAIT_MAX: SimDuration = SimDuration::from_secs(2 * 3_600);
-const DIAGNOSIS_INTERVAL: SimDuration = SimDuration::from_secs(10);
-
+/// What one failure has done, as far as the cluster has been observed.
 #[derive(Clone)]
 pub struct Account {
     chronicle: Chronicle,
@@ -71,8 +66,6 @@ pub struct Account {
     /// What was broken before.
     earlier: Option<Message>,
     visitors: Visitors,
-    /// A Service can be broken although it has endpoints, so *why* is asked about this one.
-    service: Option<ObjectKey>,
     /// Whether the failure is aimed at the focus or its node, and not at the control plane.
     is_aimed: bool,
     symptom: Option<Symptom>,
@@ -80,35 +73,14 @@ pub struct Account {
     checks_data: bool,
     /// Requests that are sent after all is well again do not belong to the failure.
     clients: Vec<ClientCount>,
-    calm: SimDuration,
     /// When the failure began, or was last treated.
     pub(crate) acted_at: SimTime,
-    diagnosed_at: SimTime,
-    /// `None` while an object or a component is unwell.
-    well_since: Option<SimTime>,
     downtime: Downtime,
     has_check_failed: bool,
     was_treated: bool,
-    stand_ins: SortedSet<String>,
     /// Whether no request reaches the focus, although it has a Service.
     is_unreached: bool,
-    state: State,
-}
-
-#[derive(Clone, Debug)]
-enum State {
-    Waiting(Fact),
-    Ended(Ending),
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ending {
-    /// All has been well since this long after the failure.
-    Recovered { after: SimDuration },
-    /// Nothing is under way that would mend it. With what *why* says, from symptom to cause.
-    Lasts { findings: Vec<Message> },
-    /// Kubernetes still waits, for longer than podlab does.
-    Open { wait: Message },
+    judge: Judge,
 }
 
 impl Account {
@@ -148,21 +120,16 @@ impl Account {
             secrets,
             control,
             visitors: Visitors::new(before),
-            service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
             is_aimed: is_narrow || target == Some(Target::Node),
             symptom: plan.and_then(|plan| plan.failure.symptom),
             checks_data: plan.is_some_and(|plan| plan.failure.cost == Cost::Data),
             clients: Vec::new(),
-            calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
             acted_at: at,
-            diagnosed_at: at,
-            well_since: Some(at),
             downtime: Downtime::new(at, others, !is_unreached),
             has_check_failed: false,
             was_treated: false,
-            stand_ins: SortedSet::new(),
             is_unreached,
-            state: State::Waiting(Fact::WaitsForCommands {}),
+            judge: Judge::new(at, plan),
         }
     }
 
@@ -202,13 +169,19 @@ impl Account {
         }
 
         self.downtime.count(cluster, sources, control, chronicle.focus.as_ref());
-        let is_well =
-            sources.objects.unwell().next().is_none() && self.unwell_component().is_none();
-        self.well_since = is_well.then(|| self.well_since.unwrap_or(cluster.now()));
         if !self.has_recovered() {
             self.clients.clone_from(&self.visitors.clients);
         }
-        self.judge(cluster, is_script_running);
+
+        self.judge.decide(&Evidence {
+            cluster,
+            chronicle: &self.chronicle,
+            sources: &self.sources,
+            visitors: &self.visitors,
+            control: self.control.as_deref(),
+            secrets: &self.secrets,
+            is_script_running,
+        });
     }
 
     fn has_recovered(&self) -> bool {
@@ -228,129 +201,24 @@ impl Account {
 
     /// Whether the failure does harm at the moment.
     pub(crate) fn is_unwell(&self) -> bool {
-        self.well_since.is_none() || self.visitors.are_losing
+        self.judge.well_since.is_none() || self.visitors.are_losing
     }
 
     pub(crate) fn note_action(&mut self, action: Action) {
         self.was_treated |= action.at > self.began_at();
         self.acted_at = self.acted_at.max(action.at);
         self.chronicle.tell_action(action.at, action.fact);
-        self.state = State::Waiting(Fact::WaitsForMore {});
+        self.judge.state = State::Waiting(Fact::WaitsForMore {});
     }
 
-    pub(crate) fn note_error(&mut self, at: SimTime, error: &str, is_of_check: bool) {
-        self.has_check_failed |= is_of_check;
+    /// Notes that a command has failed whose success was to show that no harm was done.
+    pub(crate) fn note_failed_check(&mut self, at: SimTime, error: &str) {
+        self.has_check_failed = true;
+        self.note_error(at, error);
+    }
+
+    pub(crate) fn note_error(&mut self, at: SimTime, error: &str) {
         self.chronicle.tell(at, Fact::CommandFailed { error: quotation(error) });
-    }
-
-    /// The first component that does not do its work because of the failure.
-    fn unwell_component(&self) -> Option<ComponentName> {
-        let anyway = self.control.as_ref().and_then(|it| it.sources.control_plane.unwell());
-        self.sources.control_plane.unwell().filter(|component| Some(*component) != anyway)
-    }
-
-    /// Decides whether the account has ended, or what it waits for.
-    fn judge(&mut self, cluster: &Cluster, is_script_running: bool) {
-        let now = cluster.now();
-        let silence = now.since(self.chronicle.last_news_at());
-        let served_since = self.visitors.last_loss.unwrap_or(self.began_at());
-        let well_since =
-            self.well_since.filter(|_| !self.visitors.are_losing).map(|it| it.max(served_since));
-
-        let wait = self.known_wait(cluster, well_since.is_some());
-        let wait = wait.or(is_script_running.then_some(Fact::WaitsForCommands {}));
-        let is_restarting = self.chronicle.has_told(|it| *it == Fact::Restarted {});
-        let calm = if is_restarting { self.calm.max(CALM_AFTER_RESTART) } else { self.calm };
-        let calm_since = well_since.filter(|since| now.since(*since) >= calm && silence >= CALM);
-        let is_overdue = now.since(self.began_at()) >= PATIENCE && silence >= SILENCE;
-
-        self.state = match (wait, calm_since, &self.state) {
-            // A container that is restarted over and over is well, or being stopped, now and then.
-            (_, None, State::Ended(Ending::Lasts { .. })) if is_overdue => return,
-            // It has recovered, and nothing has disturbed it since.
-            (None, Some(_), State::Ended(Ending::Recovered { .. })) => return,
-            // Kubernetes would wait for longer than anybody watches.
-            (Some(wait), ..) if silence >= WAIT_MAX => {
-                State::Ended(Ending::Open { wait: wait.into() })
-            }
-            // The end of a wait may change everything.
-            (Some(wait), ..) => State::Waiting(wait),
-            // All is well, but not yet for long enough to trust it.
-            (None, None, _) if well_since.is_some() && silence < PROGRESS_MAX => {
-                State::Waiting(Fact::WaitsForMore {})
-            }
-            // Something is unwell, and still gets its chance to recover.
-            (None, None, _) if !is_overdue => State::Waiting(Fact::WaitsForRecovery {}),
-            // Only *why* can decide now, and asking it at every observation would be slow.
-            _ if now.since(self.diagnosed_at) < DIAGNOSIS_INTERVAL => return,
-            _ => self.conclude(cluster, calm_since, silence),
-        };
-    }
-
-    /// A wait of Kubernetes that ends by itself, and that the failure has caused.
-    fn known_wait(&self, cluster: &Cluster, is_well: bool) -> Option<Fact> {
-        let control = self.control.as_deref();
-        let anyway = control.map(|it| it.sources.waits(&it.twin.cluster, self.focus(), is_well));
-        let is_own = |wait: &Fact| anyway.as_ref().is_none_or(|all| !all.contains(wait));
-
-        let mut waits = self.sources.waits(cluster, self.focus(), is_well).into_iter();
-        self.sources.stops.wait().or_else(|| waits.find(is_own))
-    }
-
-    /// Asks *why* whether what is unwell is on its way.
-    fn conclude(
-        &mut self,
-        cluster: &Cluster,
-        calm_since: Option<SimTime>,
-        silence: SimDuration,
-    ) -> State {
-        self.diagnosed_at = cluster.now();
-        let own = self.sources.objects.pods().filter(|pod| Some(&workload_of(pod)) == self.focus());
-        self.stand_ins = own.flat_map(|pod| stand_in_images(cluster, pod)).collect();
-
-        let component =
-            self.unwell_component().map(|component| Subject::Component { component, node: None });
-        let objects = in_order_of_cause(self.sources.objects.unwell().chain(&self.service));
-        let loads = cluster.loads().iter().filter(|_| self.visitors.are_losing);
-        let loads = loads.map(|it| Subject::Load(it.spec.name.clone()));
-        let suspects = component.into_iter().chain(objects).chain(loads);
-
-        let unhealthy = suspects.map(|subject| (diagnose(cluster, &subject), subject));
-        let mut unhealthy = unhealthy.filter(|(it, _)| it.health != Health::Healthy).peekable();
-        let has_cause = unhealthy.peek().is_some();
-        let found = unhealthy.find(|(it, subject)| !self.has_old_cause(subject, it)).map(|it| it.0);
-
-        State::Ended(match (found, calm_since) {
-            (Some(found), _) if found.health == Health::Progressing && silence < PROGRESS_MAX => {
-                return State::Waiting(Fact::WaitsForRecovery {});
-            }
-            (Some(found), _) if found.health == Health::Progressing => {
-                Ending::Open { wait: self.secrets.hide_in(found.cause().finding.clone()) }
-            }
-            (Some(found), _) => {
-                let mut findings = Vec::from(
-                    [found.symptom(), found.cause()]
-                        .map(|it| self.secrets.hide_in(it.finding.clone())),
-                );
-                findings.dedup();
-                Ending::Lasts { findings }
-            }
-            (None, Some(since)) => Ending::Recovered {
-                after: SimDuration::from_secs(since.since(self.began_at()).as_secs()),
-            },
-            (None, None) => Ending::Lasts {
-                findings: Vec::from_iter(has_cause.then(|| Fact::HeldUp {}.into())),
-            },
-        })
-    }
-
-    /// Whether *why* gives the same reason in the control. A component is a suspect only if it works
-    /// there.
-    fn has_old_cause(&self, subject: &Subject, found: &Diagnosis) -> bool {
-        let control =
-            self.control.as_ref().filter(|_| !matches!(subject, Subject::Component { .. }));
-        let anyway = control.map(|it| diagnose(&it.twin.cluster, subject));
-        anyway.is_some_and(|it| it.cause().finding.id == found.cause().finding.id)
     }
 
     /// What was broken before the failure began. It is in no moment and no cost.
@@ -382,6 +250,7 @@ impl Account {
         self.downtime.is_out
     }
 
+    /// What has happened, oldest first.
     #[must_use]
     pub fn moments(&self) -> Vec<Moment> {
         self.chronicle.moments(&self.secrets)
@@ -417,20 +286,20 @@ impl Account {
     /// What is being waited for; `None` once the account has ended.
     #[must_use]
     pub fn wait(&self) -> Option<Message> {
-        let State::Waiting(fact) = &self.state else { return None };
+        let State::Waiting(fact) = &self.judge.state else { return None };
         Some(fact.clone().into())
     }
 
     /// An account that has ended goes on if something more happens.
     #[must_use]
     pub fn ending(&self) -> Option<&Ending> {
-        let State::Ended(ending) = &self.state else { return None };
+        let State::Ended(ending) = &self.judge.state else { return None };
         Some(ending)
     }
 
     /// The images of the workload for which a stand-in runs, so that the result depends on that.
     pub fn stand_ins(&self) -> impl Iterator<Item = &str> {
-        self.stand_ins.iter().map(String::as_str)
+        self.judge.stand_ins.iter().map(String::as_str)
     }
 
     /// The focus, if it was hit and no request reaches it. That the visitors have lost nothing then
@@ -476,6 +345,7 @@ impl Account {
         if self.has_recovered() { &self.clients } else { &self.visitors.clients }
     }
 
+    /// What the failure has cost so far.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         Outcome {

@@ -17,7 +17,7 @@ use podlab_model::toleration::tolerates;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::failure::{budgets_of, is_of_application, workload_of};
 
-use crate::fact::Fact;
+use super::fact::Fact;
 
 const KEPT: [Kind; 5] =
     [Kind::Pod, Kind::Node, Kind::Deployment, Kind::StatefulSet, Kind::EndpointSlice];
@@ -332,10 +332,11 @@ pub(super) fn service_of(object: &Object) -> Option<ObjectKey> {
 
 /// Those that an EndpointSlice lists as ready.
 pub(super) fn ready_pods(slice: &Object) -> Vec<ObjectKey> {
-    let value = slice.to_value();
-    let endpoints = value["endpoints"].as_array().into_iter().flatten();
-    let ready = endpoints.filter(|endpoint| endpoint["conditions"]["ready"] != false);
-    let names = ready.filter_map(|endpoint| endpoint["targetRef"]["name"].as_str());
+    let endpoints = slice.get::<EndpointSlice>().into_iter().flat_map(|it| &it.endpoints).flatten();
+    // The API says that an endpoint without the condition counts as ready.
+    let ready =
+        endpoints.filter(|it| it.conditions.as_ref().and_then(|it| it.ready) != Some(false));
+    let names = ready.filter_map(|endpoint| endpoint.target_ref.as_ref()?.name.as_deref());
     names.map(|name| ObjectKey::new(Kind::Pod, slice.namespace(), name)).collect()
 }
 

@@ -9,10 +9,10 @@ use podlab_model::{Kind, ObjectKey};
 
 use super::chronicle::Chronicle;
 use super::control_plane::ControlPlane;
+use super::fact::Fact;
 use super::objects::Objects;
 use super::stops::Stops;
 use super::{causes, writes};
-use crate::fact::Fact;
 
 /// A little more than the six minutes after which a disk is detached by force.
 const DETACH_TIME: SimDuration = SimDuration::from_secs(400);

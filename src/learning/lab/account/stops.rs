@@ -9,8 +9,8 @@ use podlab_model::ObjectKey;
 
 use super::chronicle::Chronicle;
 use super::coincidences::TOLERANCE;
+use super::fact::Fact;
 use super::shortened;
-use crate::fact::Fact;
 
 /// A stop whose exit has not been seen this long after its grace period is given up.
 const EXIT_TIME_MAX: SimDuration = SimDuration::from_secs(10);

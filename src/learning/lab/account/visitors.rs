@@ -10,7 +10,7 @@ use podlab_network::{Load, LoadStats, Outcome};
 use podlab_scenario::failure::{Site, workload_of};
 
 use super::chronicle::Chronicle;
-use crate::fact::Fact;
+use super::fact::Fact;
 
 /// Visitors count as served once none has lost a request for this long, beyond their timeout.
 const QUIET: SimDuration = SimDuration::from_secs(2);

@@ -12,9 +12,9 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::failure::{unkept_data, workload_of};
 
 use super::chronicle::Chronicle;
+use super::fact::Fact;
 use super::objects::{Objects, Write, is_meant_to_last, ready_pods, service_of};
 use super::quotation::quotation;
-use crate::fact::Fact;
 
 /// `objects` have the write already.
 pub(super) fn tell(cluster: &Cluster, write: &Write, objects: &Objects, chronicle: &mut Chronicle) {

@@ -135,13 +135,13 @@ impl Screen for AccountScreen {
             {
                 UiCommand::Lab(LabCommand::ShowProtection(*index))
             }
-            Action::Repair => lab
-                .undoable()
-                .map_or(UiCommand::Handled, |plan| UiCommand::Lab(LabCommand::Undo(plan.clone()))),
+            Action::Repair => lab.undoable().map_or(UiCommand::Handled, |plan| {
+                UiCommand::Lab(LabCommand::Repair(plan.clone()))
+            }),
             // Released scripts repair with this key. No repair brings back a goal that is lost.
             Action::Undo if context.preferences().keyboard == Keyboard::Script => {
                 match lab.undoable().filter(|_| !active.session.lesson().is_lost()) {
-                    Some(plan) => UiCommand::Lab(LabCommand::Undo(plan.clone())),
+                    Some(plan) => UiCommand::Lab(LabCommand::Repair(plan.clone())),
                     None => UiCommand::Travel(Travel::Undo(None)),
                 }
             }

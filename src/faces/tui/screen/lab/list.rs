@@ -48,7 +48,7 @@ impl FailureList {
             }
             Some(Choice::Break(plan)) => UiCommand::Lab(LabCommand::Break(plan)),
             Some(Choice::RepairAndBreak(next)) => UiCommand::Lab(LabCommand::RepairAndBreak(next)),
-            Some(Choice::Undo(plan)) => UiCommand::Lab(LabCommand::Undo(plan)),
+            Some(Choice::Repair(plan)) => UiCommand::Lab(LabCommand::Repair(plan)),
             Some(Choice::ShowAccount) => UiCommand::Lab(LabCommand::ShowAccount),
             Some(Choice::Inject(fault)) => UiCommand::InjectFault(fault),
             Some(Choice::OpenHarden) => UiCommand::Visit(catalog::HARDEN.to_owned()),

@@ -7,7 +7,7 @@ use podlab_model::bootstrap_token;
 use podlab_model::core::Secret;
 use serde_json::json;
 
-use crate::account::in_one_line;
+use super::quotation::in_one_line;
 
 const MASK: &str = "***";
 /// A shorter value is hidden only where it is a whole word.

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_scenario::failure::{Cost, Plan, Repeat};
 
+use super::setup::{Difference, Setup};
 use crate::account::Outcome;
 use crate::comparison::{cost_to_compare, is_harmless, size};
-use crate::setup::{Difference, Setup};
+use crate::watch::Watch;
 
 /// The oldest are forgotten.
 const RUNS_MAX: usize = 100;
@@ -48,7 +49,7 @@ pub struct RunRow {
 }
 
 impl Runs {
-    pub(crate) fn begin(&mut self, plan: &Arc<Plan>, before: &Arc<Cluster>) {
+    pub(super) fn begin(&mut self, plan: &Arc<Plan>, before: &Arc<Cluster>) {
         if self.all.len() == RUNS_MAX {
             self.all.remove(0);
         }
@@ -64,12 +65,7 @@ impl Runs {
     }
 
     /// Notes how far the last run has come. `earlier` is the cluster at the observation before.
-    pub(crate) fn note(
-        &mut self,
-        watch: &crate::Watch,
-        earlier: Option<&Cluster>,
-        cluster: &Cluster,
-    ) {
+    pub(super) fn note(&mut self, watch: &Watch, earlier: Option<&Cluster>, cluster: &Cluster) {
         let is_watched =
             |run: &&mut Run| watch.plan.as_ref().is_some_and(|it| Arc::ptr_eq(it, &run.plan));
         let Some((run, account)) = self.all.last_mut().filter(is_watched).zip(watch.account())
@@ -103,7 +99,7 @@ impl Runs {
 
     /// What the learner has changed since the last run. That differs both from what the failure has
     /// left, and from what its repair brings back.
-    pub(crate) fn edits(&self, now: &Cluster) -> Vec<Difference> {
+    pub(super) fn edits(&self, now: &Cluster) -> Vec<Difference> {
         let Some(Run { before, left: Some(left), .. }) = self.all.last() else { return Vec::new() };
         let now = Setup::of(now);
         let since_before = before.differences(&now);
@@ -111,7 +107,7 @@ impl Runs {
     }
 
     /// What repeats the last run. A preparation is made again, so the learner's edits have to follow it.
-    pub(crate) fn to_repeat(&self, now: &Cluster, is_repaired: bool) -> Option<Repeat> {
+    pub(super) fn to_repeat(&self, now: &Cluster, is_repaired: bool) -> Option<Repeat> {
         let run = self.all.last()?;
         let mut repeat = run.plan.to_repeat();
         let unedited = if is_repaired { Some(&run.before) } else { run.left.as_ref() };
@@ -122,7 +118,7 @@ impl Runs {
     }
 
     /// The commands that repair a failure, and keep what the learner has changed since.
-    pub(crate) fn repair(&self, plan: &Arc<Plan>, now: &Cluster) -> Vec<String> {
+    pub(super) fn repair(&self, plan: &Arc<Plan>, now: &Cluster) -> Vec<String> {
         let own = self.all.iter().position(|run| Arc::ptr_eq(&run.plan, plan));
         let beside_edit = own.and_then(|own| {
             let last = self.all[own..].iter().rfind(|run| run.plan.is_like(plan))?;

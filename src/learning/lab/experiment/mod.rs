@@ -3,6 +3,8 @@
 //! No account is taken from the cluster that is played, where failures overlap. Each entry gets a
 //! [`Trial`] in copies of it, so `podlab run` and the app have the same results.
 
+mod trial;
+
 use std::sync::Arc;
 
 use podlab_cluster::Input;
@@ -16,9 +18,9 @@ use podlab_session::Session;
 use podlab_session::session::Branch;
 
 use crate::account::{Account, trouble_in};
-use crate::experiment::ExperimentError;
-use crate::trial::Trial;
+use crate::rehearsal::LabError;
 use crate::verdict::{self, Verdict};
+use trial::Trial;
 
 #[derive(Clone)]
 pub struct Programme {
@@ -44,7 +46,7 @@ enum State {
     Ahead,
     Running(Box<Trial>),
     Over(Box<Record>),
-    Impossible { error: ExperimentError, earlier: Option<Message>, at: SimTime },
+    Impossible { error: LabError, earlier: Option<Message>, at: SimTime },
 }
 
 #[derive(Clone)]
@@ -241,7 +243,7 @@ impl Item {
 
     /// Why it could not happen.
     #[must_use]
-    pub fn error(&self) -> Option<&ExperimentError> {
+    pub fn error(&self) -> Option<&LabError> {
         let State::Impossible { error, .. } = &self.state else { return None };
         Some(error)
     }

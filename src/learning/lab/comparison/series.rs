@@ -9,8 +9,8 @@ use podlab_scenario::failure::{Change, Plan, Protection, Script};
 use podlab_scenario::{Run, Scenario};
 
 use crate::account::{Outcome, is_rolled_out};
-use crate::experiment::{Experiment, ExperimentError};
 use crate::production::with_visitors;
+use crate::rehearsal::{LabError, Rehearsal};
 use crate::variant::with_masters;
 
 /// They divide the 10 s between two heartbeats, and fall differently between probes and requests.
@@ -18,31 +18,31 @@ const DELAYS: [SimDuration; 3] =
     [SimDuration::ZERO, SimDuration::from_millis(3_370), SimDuration::from_millis(6_740)];
 
 /// What all rows of a comparison have in common.
-pub(crate) struct Conditions {
+pub(super) struct Conditions {
     scenario: Arc<Scenario>,
     before: Cluster,
-    pub(crate) plan: Arc<Plan>,
+    pub(super) plan: Arc<Plan>,
     /// For how long a failure that lasts is watched.
     span: SimDuration,
     /// If one row has to replace the Pods, all do.
     replaces_pods: bool,
     /// Whether some nodes have been given the images of the workload.
-    pub(crate) has_cached_images: bool,
+    pub(super) has_cached_images: bool,
 }
 
 #[derive(Clone)]
 pub struct Series {
     /// One outcome for each instant; `None` until all are known.
-    pub result: Option<Result<Vec<Outcome>, ExperimentError>>,
+    pub result: Option<Result<Vec<Outcome>, LabError>>,
     protection: Option<Protection>,
     conditions: Arc<Conditions>,
-    prepared: Option<Box<Experiment>>,
-    running: Option<Box<Experiment>>,
+    prepared: Option<Box<Rehearsal>>,
+    running: Option<Box<Rehearsal>>,
     outcomes: Vec<Outcome>,
 }
 
 impl Conditions {
-    pub(crate) fn new(
+    pub(super) fn new(
         scenario: Arc<Scenario>,
         mut before: Cluster,
         plan: Arc<Plan>,
@@ -60,14 +60,14 @@ impl Conditions {
         Self { scenario, before, plan, span, replaces_pods, has_cached_images }
     }
 
-    fn prepare(&self, protection: Option<&Protection>) -> Result<Experiment, ExperimentError> {
+    fn prepare(&self, protection: Option<&Protection>) -> Result<Rehearsal, LabError> {
         let Self { before, plan, span, .. } = self;
         let own = protection.filter(|it| it.after.is_none());
         let changes = [&plan.failure.prepare[..], own.map_or(&[], |it| &it.run)].concat();
 
         if let Some(masters) = own.and_then(|it| it.masters) {
             let run = Run::open(with_masters(&self.scenario, before, masters)?, before.seed().0);
-            let run = run.map_err(|error| ExperimentError::Refused(error.to_string()))?;
+            let run = run.map_err(|error| LabError::Refused(error.to_string()))?;
             let plan = Arc::new(plan.anywhere());
             let script = Script::to_protect(&plan, &changes);
             // Visitors that podlab has added are not in the scenario.
@@ -76,24 +76,24 @@ impl Conditions {
                 || run.cluster().clone(),
                 |path| with_visitors(run.cluster(), &plan.site, Some(path)),
             );
-            return Ok(Experiment::preparing(&cluster, &plan, Some(script), *span));
+            return Ok(Rehearsal::preparing(&cluster, &plan, Some(script), *span));
         }
 
         // It would wait for its rollout in vain, and the wait would be the earlier failure's.
         let workload = plan.site.workload_key().and_then(|it| before.object(&it));
         let script = match workload.filter(|it| !is_rolled_out(it)) {
             Some(stuck) if own.is_some() => {
-                return Err(ExperimentError::BrokenBefore(stuck.name().into()));
+                return Err(LabError::BrokenBefore(stuck.name().into()));
             }
             None if self.replaces_pods => Some(Script::to_roll_out(plan, &changes)),
             _ => (!changes.is_empty()).then(|| Script::to_protect(plan, &changes)),
         };
-        Ok(Experiment::preparing(before, plan, script, *span))
+        Ok(Rehearsal::preparing(before, plan, script, *span))
     }
 }
 
 impl Series {
-    pub(crate) fn new(conditions: &Arc<Conditions>, protection: Option<Protection>) -> Self {
+    pub(super) fn new(conditions: &Arc<Conditions>, protection: Option<Protection>) -> Self {
         Self {
             result: None,
             protection,
@@ -118,7 +118,7 @@ impl Series {
     }
 
     /// Handles about this many signals.
-    pub(crate) fn advance(&mut self, signals: u64) {
+    pub(super) fn advance(&mut self, signals: u64) {
         self.result = match self.work(signals) {
             Ok(()) if self.outcomes.len() < DELAYS.len() => return,
             result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),
@@ -126,7 +126,7 @@ impl Series {
         (self.prepared, self.running) = (None, None);
     }
 
-    fn work(&mut self, signals: u64) -> Result<(), ExperimentError> {
+    fn work(&mut self, signals: u64) -> Result<(), LabError> {
         let prepared = match &mut self.prepared {
             Some(prepared) => prepared,
             None => self.prepared.insert(self.conditions.prepare(self.protection.as_ref())?.into()),

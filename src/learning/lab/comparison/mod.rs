@@ -1,5 +1,7 @@
 //! The same failure with nothing changed and with each of its protections, and what follows from that.
 
+mod series;
+
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
@@ -8,7 +10,8 @@ use podlab_scenario::Scenario;
 use podlab_scenario::failure::{Cost, Plan, Protection};
 
 use crate::account::{Outcome, whole_seconds};
-use crate::series::{Conditions, Series};
+use series::Conditions;
+pub use series::Series;
 
 /// So many lost requests are more than the few that chance adds or takes away.
 const CLEAR_LOSS: u64 = 20;

@@ -31,7 +31,7 @@ const FRAMES: [&str; 7] =
     ["spec", "template", "containers", "lifecycle", "resources", "hard", "metadata"];
 
 #[derive(Clone, Debug)]
-pub(crate) struct Setup {
+pub(super) struct Setup {
     objects: SortedMap<ObjectKey, Object>,
     masters: usize,
 }
@@ -54,7 +54,7 @@ pub enum Difference {
 }
 
 impl Setup {
-    pub(crate) fn of(cluster: &Cluster) -> Self {
+    pub(super) fn of(cluster: &Cluster) -> Self {
         let objects = KINDS.into_iter().flat_map(|kind| cluster.objects(kind));
         Self {
             objects: objects.filter(is_of_application).map(|it| (identity(&it), it)).collect(),
@@ -62,7 +62,7 @@ impl Setup {
         }
     }
 
-    pub(crate) fn differences(&self, later: &Self) -> Vec<Difference> {
+    pub(super) fn differences(&self, later: &Self) -> Vec<Difference> {
         let masters = (self.masters != later.masters).then_some(Difference::Masters(later.masters));
         let mut found = Vec::from_iter(masters);
 
@@ -87,14 +87,14 @@ impl Setup {
     }
 
     /// The commands that make the same changes to the objects that both have.
-    pub(crate) fn patches_to(&self, later: &Self) -> Vec<String> {
+    pub(super) fn patches_to(&self, later: &Self) -> Vec<String> {
         let patches = self.rewritten(later).filter(|(key, ..)| !key.namespace.is_empty());
         patches.filter_map(|(key, old, new)| patch(key, &settings(old), &settings(new))).collect()
     }
 
     /// If the Pod template of a workload has been edited since a failure left it like this: the
     /// command that takes back the failure alone. A rollback would take back the edit too.
-    pub(crate) fn repair_beside_edit(
+    pub(super) fn repair_beside_edit(
         &self,
         workload: &ObjectKey,
         before: &Self,

@@ -5,6 +5,7 @@ use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity};
 use podlab_scenario::Scenario;
+use podlab_scenario::format::ScenarioSpec;
 use serde_json::Value;
 
 use crate::account::{is_rolled_out, trouble_in};
@@ -31,7 +32,7 @@ pub enum Breach {
 
 impl Breach {
     /// Whether it may end by itself.
-    pub(crate) fn may_pass(&self) -> bool {
+    pub(super) fn may_pass(&self) -> bool {
         matches!(
             self,
             Self::Unsettled(_) | Self::VisitorsLose | Self::QuotaExceeded(_) | Self::Trouble(_)
@@ -40,7 +41,7 @@ impl Breach {
 }
 
 /// The first rule that the cluster breaks.
-pub(crate) fn breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
+pub(super) fn breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
     let kept = [Kind::Deployment, Kind::StatefulSet, Kind::Service];
     let of_object = |(key, written): (ObjectKey, &Value)| {
         let Some(object) = cluster.object(&key) else { return Some(Breach::Missing(key)) };
@@ -72,7 +73,7 @@ pub(crate) fn breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
 }
 
 /// Lowering a quota removes no Pod, so its use is looked at too.
-pub(crate) fn quota_breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
+pub(super) fn quota_breach(scenario: &Scenario, cluster: &Cluster) -> Option<Breach> {
     let mut quotas = written(scenario).filter(|(key, _)| key.kind == Kind::ResourceQuota);
     quotas.find_map(|(key, written)| {
         let Some(quota) = cluster.object(&key).as_ref().map(Object::to_value) else {
@@ -100,7 +101,7 @@ fn amount(value: &Value) -> Option<i64> {
 }
 
 fn written(scenario: &Scenario) -> impl Iterator<Item = (ObjectKey, &Value)> {
-    scenario.spec().manifests.iter().filter_map(|object| {
+    ScenarioSpec::of(scenario).manifests.iter().filter_map(|object| {
         let metadata = &object["metadata"];
         let kind = Kind::all().find(|kind| object["kind"] == kind.name())?;
         let namespace = metadata["namespace"].as_str().unwrap_or("default");
@@ -109,7 +110,7 @@ fn written(scenario: &Scenario) -> impl Iterator<Item = (ObjectKey, &Value)> {
 }
 
 /// The settings that decide what a cluster survives.
-pub(crate) fn settings(cluster: &Cluster) -> Vec<(ObjectKey, Value)> {
+pub(super) fn settings(cluster: &Cluster) -> Vec<(ObjectKey, Value)> {
     let kinds = [
         Kind::Deployment,
         Kind::StatefulSet,

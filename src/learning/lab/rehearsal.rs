@@ -8,9 +8,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
-use crate::account::{Account, Action, Ending, is_rolled_out, shortened};
-use crate::fact::Fact;
-use crate::secrets::Secrets;
+use crate::account::{Account, Action, Ending, Fact, Secrets, is_rolled_out, shortened};
 use crate::watch::Watch;
 
 /// podlab's own limit, for large clusters.
@@ -21,8 +19,9 @@ pub(crate) const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
 const ROLLOUT_TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
 const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
+/// One failure in one copy. The cluster that it was made from is never changed.
 #[derive(Clone)]
-pub struct Experiment {
+pub struct Rehearsal {
     copy: Cluster,
     plan: Arc<Plan>,
     phase: Phase,
@@ -41,13 +40,17 @@ pub struct Experiment {
 
 #[derive(Clone)]
 enum Phase {
+    /// A protection is being rolled out, or has been.
     Preparing,
+    /// The failure begins at the next observation.
     Delaying,
     Watching(Watch),
 }
 
+/// Why a failure or a protection could not be tried.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum ExperimentError {
+pub enum LabError {
+    /// With the error of a command or of the scenario.
     #[error("{0}")]
     Refused(String),
     #[error("it needs {0}")]
@@ -62,13 +65,13 @@ pub enum ExperimentError {
     TooMuchWork,
 }
 
-impl Experiment {
+impl Rehearsal {
     /// The failure with nothing changed.
     #[must_use]
     pub fn new(cluster: &Cluster, plan: &Arc<Plan>) -> Self {
-        let mut experiment = Self::in_copy(cluster, plan, SimDuration::ZERO);
-        experiment.strike(Script::to_break(plan));
-        experiment
+        let mut rehearsal = Self::in_copy(cluster, plan, SimDuration::ZERO);
+        rehearsal.strike(Script::to_break(plan));
+        rehearsal
     }
 
     /// With a span, the failure is repaired that long after it has begun.
@@ -83,9 +86,11 @@ impl Experiment {
         script: Option<Script>,
         span: SimDuration,
     ) -> Self {
-        let mut experiment = Self::in_copy(cluster, plan, span);
-        script.into_iter().for_each(|script| _ = experiment.start(script));
-        experiment
+        let mut rehearsal = Self::in_copy(cluster, plan, span);
+        if let Some(script) = script {
+            rehearsal.start(script);
+        }
+        rehearsal
     }
 
     pub(crate) fn is_prepared(&self) -> bool {
@@ -154,18 +159,18 @@ impl Experiment {
     ///
     /// # Errors
     /// When the failure or the protection cannot be applied.
-    pub fn finish(&mut self) -> Result<Account, ExperimentError> {
-        Ok(self.advance(u64::MAX)?.expect("an experiment is limited"))
+    pub fn finish(&mut self) -> Result<Account, LabError> {
+        Ok(self.advance(u64::MAX)?.expect("without a limit of signals it runs to its end"))
     }
 
     /// Handles about this many signals, so that a screen can draw in between. Returns the account
     /// once it has ended.
-    pub(crate) fn advance(&mut self, signals: u64) -> Result<Option<Account>, ExperimentError> {
+    pub(crate) fn advance(&mut self, signals: u64) -> Result<Option<Account>, LabError> {
         for _ in 0..signals {
             if self.is_prepared() {
                 break;
             } else if self.copy.steps() >= self.last_signal {
-                return Err(ExperimentError::TooMuchWork);
+                return Err(LabError::TooMuchWork);
             } else if self.copy.next_at().is_some_and(|next| next <= self.observed_next) {
                 self.copy.step();
                 self.answer_words();
@@ -198,7 +203,9 @@ impl Experiment {
         }
     }
 
-    fn observe(&mut self) -> Result<Option<Account>, ExperimentError> {
+    /// Runs to the next observation, and starts a cure or a repair that is due. Returns the account
+    /// if nothing more is to come.
+    fn observe(&mut self) -> Result<Option<Account>, LabError> {
         self.copy.run_until(self.observed_next);
         let now = self.copy.now();
         self.check_scripts()?;
@@ -221,7 +228,7 @@ impl Experiment {
         };
         let Some(account) = account else {
             let is_in_time = now.since(self.started_at) < PREPARATION_MAX;
-            return if is_in_time { Ok(None) } else { Err(ExperimentError::NeverBegins) };
+            return if is_in_time { Ok(None) } else { Err(LabError::NeverBegins) };
         };
 
         let watched = account.outcome().watched;
@@ -255,16 +262,16 @@ impl Experiment {
     }
 
     /// Forgets the scripts that have ended.
-    fn check_scripts(&mut self) -> Result<(), ExperimentError> {
+    fn check_scripts(&mut self) -> Result<(), LabError> {
         for script in std::mem::take(&mut self.scripts) {
             match Progress::of(&self.copy, script) {
                 Progress::Preparing | Progress::Running => self.scripts.push(script),
                 Progress::Done | Progress::CheckFailed(_) => {}
                 Progress::Refused(_) if let Some(name) = self.stuck_workload() => {
-                    return Err(ExperimentError::NotRolledOut(name));
+                    return Err(LabError::NotRolledOut(name));
                 }
                 Progress::Refused(error) => {
-                    return Err(ExperimentError::Refused(Secrets::of(&self.copy).hide(&error)));
+                    return Err(LabError::Refused(Secrets::of(&self.copy).hide(&error)));
                 }
             }
         }

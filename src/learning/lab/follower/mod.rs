@@ -2,6 +2,13 @@
 //!
 //! It reads the journal and the trace, so a failure from the list, the word `fault`, a timeline and
 //! a typed `kubectl drain` all get an account in the same way.
+//!
+//! Beside that account it keeps the `repairs` that are still due, and the `runs` so far, which are
+//! told apart by the `setup` of the application. A rewind takes all of them back.
+
+mod repairs;
+mod runs;
+mod setup;
 
 use std::sync::Arc;
 
@@ -10,17 +17,16 @@ use podlab_cluster::{Cluster, Input};
 use podlab_engine::journal::Entry;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::Kind;
-use podlab_scenario::failure::{self, Plan, Progress, Purpose, Repeat, Script, Target};
+use podlab_scenario::failure::{self, Plan, Purpose, Repeat, Script, Target};
 use podlab_session::Session;
 use podlab_session::session::Branch;
 
-use crate::account::{Account, Action, Ending, actions};
+use crate::account::{Account, Action, Ending, Fact, actions};
 use crate::comparison::Comparison;
-use crate::fact::Fact;
-use crate::runs::Runs;
-use crate::secrets::Secrets;
-use crate::setup::Difference;
 use crate::watch::Watch;
+pub use repairs::Repairs;
+pub use runs::{RunRow, RunTable, Runs};
+pub use setup::Difference;
 
 /// The cluster is copied this often, since any command may turn out to have begun a failure.
 const COPY_INTERVAL: SimDuration = SimDuration::from_secs(1);
@@ -30,6 +36,7 @@ const SMALL_MAX: usize = 300;
 const EDIT_TIME_MAX: SimDuration = SimDuration::from_secs(20);
 const MARKS_MAX: usize = 64;
 
+/// The lab's view of one session.
 #[derive(Clone, Default)]
 pub struct Follower {
     state: State,
@@ -42,9 +49,11 @@ pub struct Follower {
     recent: Option<Arc<Cluster>>,
     entries_seen: usize,
     observed_at: SimTime,
+    /// How many have begun.
     troubles: u64,
 }
 
+/// What a rewind takes back.
 #[derive(Clone, Default)]
 struct State {
     trouble: Option<Trouble>,
@@ -53,18 +62,7 @@ struct State {
     runs: Runs,
     /// What the learner has changed since the last run.
     edits: Vec<Difference>,
-    /// The error of the last repair or protection.
-    refusal: Option<String>,
-    /// The failures that have a repair and have not been undone, oldest first.
-    broken: Vec<Arc<Plan>>,
-    undoing: Vec<Undoing>,
-}
-
-/// A script that still runs, with the failures that it repairs.
-#[derive(Clone)]
-struct Undoing {
-    script: u64,
-    plans: Vec<Arc<Plan>>,
+    repairs: Repairs,
 }
 
 #[derive(Clone)]
@@ -112,7 +110,7 @@ impl Follower {
     #[must_use]
     pub fn to_repeat(&self, cluster: &Cluster) -> Option<Repeat> {
         let plan = self.runs().last_plan()?;
-        self.runs().to_repeat(cluster, !self.broken().iter().any(|it| it.is_like(plan)))
+        self.runs().to_repeat(cluster, !self.repairs().is_broken(plan))
     }
 
     /// For a session that goes on with the runs of another.
@@ -128,45 +126,24 @@ impl Follower {
         &self.state.edits
     }
 
-    /// The error of the last repair or protection, if it has failed.
     #[must_use]
-    pub fn refusal(&self) -> Option<&str> {
-        self.state.refusal.as_deref()
+    pub fn repairs(&self) -> &Repairs {
+        &self.state.repairs
     }
 
-    /// The failures that can be undone, oldest first.
+    /// The script that repairs a failure in the present cluster.
     #[must_use]
-    pub fn broken(&self) -> &[Arc<Plan>] {
-        &self.state.broken
-    }
-
-    /// Whether the script of a repair still runs.
-    #[must_use]
-    pub fn is_undoing(&self) -> bool {
-        !self.state.undoing.is_empty()
-    }
-
-    /// The script that repairs one of them in the present cluster.
-    #[must_use]
-    pub fn to_undo(&self, plan: &Plan, cluster: &Cluster) -> Script {
+    pub fn to_repair(&self, plan: &Plan, cluster: &Cluster) -> Script {
         Script::to_undo(plan, self.repair_commands(plan, cluster))
     }
 
+    /// The commands of that script. They keep what the learner has changed since the failure.
     #[must_use]
     pub fn repair_commands(&self, plan: &Plan, cluster: &Cluster) -> Vec<String> {
-        match &self.undone_by(&Purpose::to_undo(plan))[..] {
+        match &self.repairs().undone_by(&Purpose::to_undo(plan))[..] {
             [only] => self.state.runs.repair(only, cluster),
             all => all.iter().rev().flat_map(|it| it.commands(&it.failure.undo)).collect(),
         }
-    }
-
-    /// A later failure of the same object is undone too, and first. Its own repair would bring
-    /// back the earlier failure.
-    fn undone_by(&self, undo: &Purpose) -> Vec<Arc<Plan>> {
-        let mut since =
-            self.broken().iter().skip_while(|it| Purpose::to_undo(it) != *undo).peekable();
-        let Some(first) = since.peek().copied() else { return Vec::new() };
-        since.filter(|later| later.target == first.target).cloned().collect()
     }
 
     /// While an account is open: how much time may pass until the next call of [`Self::follow`].
@@ -207,41 +184,9 @@ impl Follower {
     /// Finds the failures that are not repaired in a session that nobody has followed, such as that of
     /// a seat after a reload. They get no account.
     pub fn recall_broken(&mut self, session: &Session) {
-        if !self.broken().is_empty() || self.trouble().is_some_and(|it| it.is_learners) {
-            return;
+        if self.repairs().broken().is_empty() && self.trouble().is_none_or(|it| !it.is_learners) {
+            self.state.repairs.recall(session);
         }
-
-        for entry in session.journal().entries() {
-            let Input::Script(script) = &entry.input else { continue };
-            match Purpose::of(&entry.input) {
-                Some(Purpose::Break { failure, site, repeat }) => {
-                    let mut before = session.clone();
-                    before.look_at(entry.at.saturating_sub(SimDuration::from_micros(1)));
-                    let plan = failure::find(session.scenario(), &failure).and_then(|it| {
-                        Plan::repeating(it, before.cluster(), site.as_deref(), repeat.as_ref())
-                    });
-                    if let Ok(plan) = plan {
-                        self.add_broken(&Arc::new(plan), script.number);
-                    }
-                }
-                Some(repair) => drop(self.take_broken(&repair)),
-                None => {}
-            }
-        }
-    }
-
-    /// The first plan knows what was there before, so it undoes a repeated failure too.
-    fn add_broken(&mut self, plan: &Arc<Plan>, script: u64) {
-        let is_repeated = self.broken().iter().any(|it| it.is_like(plan));
-        if script < SCRIPTED_INVOCATIONS && !plan.failure.undo.is_empty() && !is_repeated {
-            self.state.broken.push(Arc::clone(plan));
-        }
-    }
-
-    fn take_broken(&mut self, repair: &Purpose) -> Vec<Arc<Plan>> {
-        let plans = self.undone_by(repair);
-        self.state.broken.retain(|plan| !plans.iter().any(|it| Arc::ptr_eq(it, plan)));
-        plans
     }
 
     /// Handles about this many signals of the comparison.
@@ -256,6 +201,7 @@ impl Follower {
         self.trouble()?.watch.account()
     }
 
+    /// Keeps a copy of the cluster, in case the next command begins a failure.
     fn look(&mut self, cluster: &Cluster) {
         let is_small =
             cluster.nodes().len() <= SMALL_MAX && cluster.count_of(Kind::Pod) <= SMALL_MAX;
@@ -339,7 +285,7 @@ impl Follower {
             .and_then(|it| Plan::repeating(it, &before, site, repeat));
         let Ok(plan) = plan.map(Arc::new) else { return };
 
-        self.add_broken(&plan, script);
+        self.state.repairs.add(&plan, script);
         let is_learners = script < SCRIPTED_INVOCATIONS;
         if is_learners {
             self.state.runs.begin(&plan, &before);
@@ -350,9 +296,7 @@ impl Follower {
     }
 
     fn note_repair(&mut self, purpose: &Purpose, at: SimTime, script: u64) {
-        let plans = self.take_broken(purpose);
-        self.state.undoing.push(Undoing { script, plans });
-        self.state.refusal = None;
+        self.state.repairs.begin(purpose, script);
 
         // The rollout of a protection is no part of a failure that is over.
         let is_over = self.account().is_some_and(|it| it.outcome().recovered_after.is_some());
@@ -366,15 +310,8 @@ impl Follower {
 
     /// An undo that has failed is offered again, and one that has become needless no longer.
     fn review_repairs(&mut self, cluster: &Cluster) {
-        let State { trouble, broken, undoing, refusal, .. } = &mut self.state;
-        undoing.retain_mut(|Undoing { script, plans }| {
-            let progress = Progress::of(cluster, *script);
-            if let Progress::Refused(error) = &progress {
-                *refusal = Some(Secrets::of(cluster).hide(error));
-                broken.append(plans);
-            }
-            matches!(progress, Progress::Preparing | Progress::Running)
-        });
+        let State { trouble, repairs, .. } = &mut self.state;
+        repairs.review(cluster);
 
         // The learner has cured a Pod or a Service in another way. A machine may be dead although
         // the application is well.
@@ -384,14 +321,14 @@ impl Follower {
             && account.outcome().recovered_after.is_some()
             && matches!(plan.failure.target, Target::Workload | Target::Service)
         {
-            broken.retain(|it| !it.is_like(plan));
+            repairs.forget(plan);
         }
     }
 
     /// A command or a fault begins a new account, unless it may be the cure for the present one.
     fn notice_action(&mut self, cluster: &Cluster) {
         let latest = self.state.aside.as_ref().or(self.trouble());
-        let is_free = !self.is_undoing()
+        let is_free = !self.repairs().is_running()
             && latest.is_none_or(|Trouble { watch, .. }| {
                 let is_over = |it: &Account| matches!(it.ending(), Some(Ending::Recovered { .. }));
                 let is_idle = |it: &Account| {

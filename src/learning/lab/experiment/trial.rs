@@ -9,21 +9,19 @@ use podlab_scenario::Lesson;
 use podlab_scenario::failure::Repair;
 use podlab_scenario::schedule::{Cue, Deed, Schedule, Side};
 
-use crate::account::{Action, Ending, shortened};
-use crate::experiment::{ExperimentError, PREPARATION_MAX, SIGNALS_MAX};
-use crate::fact::Fact;
-use crate::secrets::Secrets;
+use crate::account::{Action, Ending, Fact, Secrets, shortened};
+use crate::rehearsal::{LabError, PREPARATION_MAX, SIGNALS_MAX};
 use crate::twin::Twin;
 use crate::watch::Watch;
 
 #[derive(Clone)]
-pub(crate) struct Trial {
+pub(super) struct Trial {
     cue: usize,
     twin: Twin,
-    pub(crate) watch: Watch,
-    pub(crate) repaired_at: Option<SimTime>,
+    pub(super) watch: Watch,
+    pub(super) repaired_at: Option<SimTime>,
     /// What its commands have printed, if it is no failure of the lab.
-    pub(crate) output: String,
+    pub(super) output: String,
     started_at: SimTime,
     last_signal: u64,
     /// How many cues of the copy have been looked at.
@@ -34,7 +32,7 @@ pub(crate) struct Trial {
 
 impl Trial {
     /// `None` until the cue has been due in the original.
-    pub(crate) fn begin(original: &Schedule, cue: usize) -> Option<Result<Self, ExperimentError>> {
+    pub(super) fn begin(original: &Schedule, cue: usize) -> Option<Result<Self, LabError>> {
         let copy = |side| {
             let (cluster, lesson) = original.copy_before(cue, side)?;
             Some(Twin::new(cluster, Some(lesson)))
@@ -48,7 +46,7 @@ impl Trial {
         let schedule = schedule_of(&twin);
         let is_change = matches!(schedule.cues()[cue].deed, Deed::Change(_));
         if let Some(error) = schedule.error(cue, &twin.cluster).filter(|_| !is_change) {
-            return Some(Err(ExperimentError::Refused(Secrets::of(&before).hide(&error))));
+            return Some(Err(LabError::Refused(Secrets::of(&before).hide(&error))));
         }
         let watch = match schedule.failure(cue) {
             Some(it) => Watch::in_timeline(&before, Arc::clone(&it.plan), it.script, control),
@@ -69,12 +67,12 @@ impl Trial {
     }
 
     /// How far its copy has run.
-    pub(crate) fn now(&self) -> SimTime {
+    pub(super) fn now(&self) -> SimTime {
         self.twin.cluster.now()
     }
 
     /// Repeats in both copies what the learner has done to the original.
-    pub(crate) fn queue(&mut self, entry: &Entry<Input>) {
+    pub(super) fn queue(&mut self, entry: &Entry<Input>) {
         if entry.at >= self.started_at {
             self.twin.queue(entry);
             self.watch.twin_mut().into_iter().for_each(|control| control.queue(entry));
@@ -82,7 +80,7 @@ impl Trial {
     }
 
     /// Observes the copy at its usual instants up to `end`. Returns whether the account is complete.
-    pub(crate) fn advance(&mut self, end: SimTime) -> Result<bool, ExperimentError> {
+    pub(super) fn advance(&mut self, end: SimTime) -> Result<bool, LabError> {
         loop {
             let next = self.now() + self.watch.interval(self.now());
             if next > end {
@@ -125,17 +123,17 @@ impl Trial {
         }
     }
 
-    fn check(&mut self) -> Result<(), ExperimentError> {
+    fn check(&mut self) -> Result<(), LabError> {
         let (cluster, schedule) = (&self.twin.cluster, schedule_of(&self.twin));
         if let Some(error) = self.watch.refusal().or(self.watch.late_refusal.as_deref()) {
-            return Err(ExperimentError::Refused(error.to_owned()));
+            return Err(LabError::Refused(error.to_owned()));
         }
         if cluster.steps() >= self.last_signal {
-            return Err(ExperimentError::TooMuchWork);
+            return Err(LabError::TooMuchWork);
         }
         let Some(account) = self.watch.account_mut() else {
             let is_in_time = cluster.now().since(self.started_at) < PREPARATION_MAX;
-            return if is_in_time { Ok(()) } else { Err(ExperimentError::NeverBegins) };
+            return if is_in_time { Ok(()) } else { Err(LabError::NeverBegins) };
         };
 
         // A command may be there to fail, as one that probes the API. That is its result then.
@@ -143,7 +141,7 @@ impl Trial {
             self.awaits_commands = false;
             self.output = account.secrets.hide(&schedule.output(self.cue, cluster));
             if let Some(error) = schedule.error(self.cue, cluster) {
-                account.note_error(cluster.now(), &error, true);
+                account.note_failed_check(cluster.now(), &error);
             }
         }
         Ok(())

@@ -9,9 +9,9 @@ use podlab_scenario::failure::Symptom;
 type Name = Arc<str>;
 
 pub const TEXTS: Texts = Texts {
-    english: include_str!("../../../assets/locales/lab/en.ftl"),
-    traditional_chinese: include_str!("../../../assets/locales/lab/zh-Hant.ftl"),
-    simplified_chinese: include_str!("../../../assets/locales/lab/zh-Hans.ftl"),
+    english: include_str!("../../../../assets/locales/lab/en.ftl"),
+    traditional_chinese: include_str!("../../../../assets/locales/lab/zh-Hant.ftl"),
+    simplified_chinese: include_str!("../../../../assets/locales/lab/zh-Hans.ftl"),
 };
 
 podlab_explain::messages! {

@@ -1,5 +1,7 @@
 //! Tries the failures of a [board](podlab_scenario::board), each in its own copy of one cluster.
 
+mod rules;
+
 use std::any::Any;
 use std::sync::Arc;
 
@@ -12,10 +14,9 @@ use podlab_scenario::{Lesson, Scenario};
 use serde_json::Value;
 
 use crate::account::Account;
-use crate::experiment::{Experiment, ExperimentError};
-use crate::rules;
-pub use crate::rules::Breach;
+use crate::rehearsal::{LabError, Rehearsal};
 use crate::verdict::{self, Verdict};
+pub use rules::Breach;
 
 /// So much is simulated at each observation of the lesson: some milliseconds of work.
 const SIGNALS_PER_OBSERVATION: u64 = 1_000;
@@ -32,13 +33,13 @@ pub struct Board {
     settings: Arc<[(ObjectKey, Value)]>,
     phase: Phase,
     /// One for each challenge that has been tried, in their order.
-    pub results: Vec<Result<Arc<Tried>, ExperimentError>>,
+    pub results: Vec<Result<Arc<Tried>, LabError>>,
 }
 
 #[derive(Clone)]
 enum Phase {
     Settling(Box<Cluster>),
-    Trying { start: Arc<Cluster>, running: Option<(Arc<Plan>, Box<Experiment>)> },
+    Trying { start: Arc<Cluster>, running: Option<(Arc<Plan>, Box<Rehearsal>)> },
     Void(Breach),
     Over,
 }
@@ -102,21 +103,21 @@ impl Board {
     fn try_next(
         &mut self,
         start: Arc<Cluster>,
-        running: Option<(Arc<Plan>, Box<Experiment>)>,
+        running: Option<(Arc<Plan>, Box<Rehearsal>)>,
     ) -> Phase {
         let scenario = Arc::clone(&self.scenario);
         let Some((_, challenge)) = board::challenges(&scenario).nth(self.results.len()) else {
             return Phase::Over;
         };
 
-        let running = running.map_or_else(|| experiment(&scenario, challenge, &start), Ok);
+        let running = running.map_or_else(|| rehearsal(&scenario, challenge, &start), Ok);
         let result = match running {
             Err(error) => Err(error),
-            Ok((plan, mut experiment)) => {
-                let progress = experiment.advance(SIGNALS_PER_OBSERVATION);
+            Ok((plan, mut rehearsal)) => {
+                let progress = rehearsal.advance(SIGNALS_PER_OBSERVATION);
 
                 // A script that the learner has left running runs in the copy too.
-                let breach = rules::quota_breach(&scenario, experiment.cluster());
+                let breach = rules::quota_breach(&scenario, rehearsal.cluster());
                 let is_foreign =
                     |it: &Breach| plan.failure.group != Group::Quotas && !it.may_pass();
                 if let Some(breach) = breach.filter(is_foreign) {
@@ -125,7 +126,7 @@ impl Board {
                 }
 
                 let Some(ended) = progress.transpose() else {
-                    return Phase::Trying { start, running: Some((plan, experiment)) };
+                    return Phase::Trying { start, running: Some((plan, rehearsal)) };
                 };
                 ended.map(|account| {
                     let verdicts = verdict::judge(&challenge.expect, Some(&account), Some(&plan));
@@ -138,17 +139,17 @@ impl Board {
     }
 }
 
-fn experiment(
+fn rehearsal(
     scenario: &Scenario,
     Challenge { wanted, .. }: &Challenge,
     cluster: &Cluster,
-) -> Result<(Arc<Plan>, Box<Experiment>), ExperimentError> {
+) -> Result<(Arc<Plan>, Box<Rehearsal>), LabError> {
     let plan = failure::find(scenario, &wanted.failure)
         .and_then(|failure| Plan::new(failure, cluster, wanted.target.as_deref()))
-        .map_err(|error| ExperimentError::Refused(error.to_string()))?;
+        .map_err(|error| LabError::Refused(error.to_string()))?;
     let plan = Arc::new(plan);
-    let experiment = Experiment::new(cluster, &plan).repaired_after(wanted.lasts);
-    Ok((plan, Box::new(experiment)))
+    let rehearsal = Rehearsal::new(cluster, &plan).repaired_after(wanted.lasts);
+    Ok((plan, Box::new(rehearsal)))
 }
 
 impl Trials for Board {
