@@ -47,18 +47,33 @@ impl Key {
         let key = Self::new(entry.chord.caption(), entry.hint, Some(target(entry.action)));
         Self { danger: entry.danger, ..key }
     }
+
+    /// As it is pressed in the shell.
+    fn after_sheet(self) -> Self {
+        Self { name: format!("? {}", self.name), ..self }
+    }
 }
 
-/// Those of these keys of a lesson that are of use now.
-fn useful<const N: usize>(
-    context: &Context<'_>,
-    keys: [(&str, &'static str, Action); N],
-) -> Vec<Key> {
-    let keys = keys.into_iter().filter(|(.., action)| !is_useless(context, action));
-    keys.map(|(name, hint, action)| Key::new(name, hint, Some(Target::Key(action)))).collect()
+/// How the keymap names the key of an action on a screen.
+fn name_on(screen: ScreenName, action: &Action) -> String {
+    let entry = keymap::on(screen).into_iter().find(|it| it.action == *action);
+    entry.expect("the keymap has each key that is offered").chord.caption()
 }
 
-/// The same with the names and the words of the keymap.
+/// The keys of some actions of a lesson under one hint, such as `+ - speed`. A click does the first.
+/// `None` if that is of no use now.
+fn together(context: &Context<'_>, actions: &[Action], hint: &'static str) -> Option<Key> {
+    let first = actions.first().filter(|it| !is_useless(context, it))?;
+    let names = Vec::from_iter(actions.iter().map(|it| name_on(ScreenName::Lesson, it)));
+    Some(Key::new(names.join(" "), hint, Some(Target::Key(first.clone()))))
+}
+
+/// A key that the sheet handles itself, so that the keymap of a lesson lacks it.
+fn of_sheet(context: &Context<'_>, name: &str, hint: &'static str, action: Action) -> Option<Key> {
+    (!is_useless(context, &action)).then(|| Key::new(name, hint, Some(Target::Key(action))))
+}
+
+/// Those of these keys of a lesson that are of use now, in the words of the keymap.
 fn mapped(context: &Context<'_>, actions: &[Action]) -> Vec<Key> {
     let entries = [ScreenName::Lesson, ScreenName::Tasks].map(keymap::on).concat();
     let actions = actions.iter().filter(|action| !is_useless(context, action));
@@ -70,8 +85,7 @@ fn mapped(context: &Context<'_>, actions: &[Action]) -> Vec<Key> {
 
 /// Keys of the sheet, as they are pressed in the shell.
 fn from_shell(context: &Context<'_>, actions: &[Action]) -> Vec<Key> {
-    let keys = mapped(context, actions).into_iter();
-    keys.map(|key| Key { name: format!("? {}", key.name), ..key }).collect()
+    mapped(context, actions).into_iter().map(Key::after_sheet).collect()
 }
 
 /// Whether `?` is text now, so that it cannot show the keys.
@@ -113,7 +127,7 @@ pub fn help_and_quit(context: &Context<'_>) -> [Key; 2] {
 /// For the footer while the shell has the keyboard, the most urgent first.
 pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
     if context.is_in_program() {
-        let whole = in_shell("f4", whole_screen_hint(active), Action::WholeScreen);
+        let whole = in_shell(whole_screen_hint(active), Action::WholeScreen);
         return vec![Key::new("shift-up/down", "key-scroll-task", None), whole];
     }
 
@@ -131,8 +145,8 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
     keys
 }
 
-fn in_shell(name: &str, hint: &'static str, action: Action) -> Key {
-    Key::new(name, hint, Some(Target::Button(action)))
+fn in_shell(hint: &'static str, action: Action) -> Key {
+    Key::new(name_on(ScreenName::Prompt, &action), hint, Some(Target::Button(action)))
 }
 
 fn back_to_story() -> Key {
@@ -145,7 +159,7 @@ fn of_line(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Ke
     let mut keys = match active.view.lab.shown {
         _ if seen.body == Body::Hidden => vec![
             back_to_story(),
-            in_shell("pgup", "key-page-up", Action::PageUp),
+            in_shell("key-page-up", Action::PageUp),
             Key::new("ctrl-f", "key-search", None),
         ],
         Some(Shown::Account) => of_account(context, active, seen),
@@ -158,18 +172,18 @@ fn of_line(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Ke
         keys.push(Key::new("esc", "key-part-of-screen", Some(Target::Key(Action::Back))));
     }
     if active.view.shell.has_whole_screen {
-        keys.push(in_shell("f4", "key-part-of-screen", Action::WholeScreen));
+        keys.push(in_shell("key-part-of-screen", Action::WholeScreen));
     }
     if active.view.is_enlarged {
-        keys.extend(useful(context, [("? z", "key-next-size", Action::Resize(Resize::Enlarge))]));
+        keys.extend(of_sheet(context, "? z", "key-next-size", Action::Resize(Resize::Enlarge)));
     }
     if terminal.is_some_and(|it| it.is_at_prompt_of_program()) {
         keys.push(Key::new("exit", "key-exit", None));
     } else if terminal.is_some_and(|it| it.running().is_some()) {
-        keys.push(in_shell("ctrl-c", "key-interrupt", Action::Interrupt));
+        keys.push(in_shell("key-interrupt", Action::Interrupt));
     }
     if active.tabs().count() > 1 {
-        keys.push(in_shell("f3", "key-next-tab", Action::NextTab));
+        keys.push(in_shell("key-next-tab", Action::NextTab));
     }
     keys
 }
@@ -178,7 +192,9 @@ fn of_time(context: &Context<'_>, session: &Session) -> Vec<Key> {
     if session.is_in_the_past() {
         from_shell(context, &[Action::Rewind, Action::Fork])
     } else if session.pace().is_paused() {
-        useful(context, [("? space", "key-resume", Action::TogglePause)])
+        Vec::from_iter(
+            together(context, &[Action::TogglePause], "key-resume").map(Key::after_sheet),
+        )
     } else if session.lesson().goals().any(|(.., it)| matches!(it, GoalState::Holding { .. })) {
         from_shell(context, &[Action::Faster])
     } else {
@@ -193,12 +209,12 @@ fn of_step(context: &Context<'_>, session: &Session) -> Vec<Key> {
     }
     if assessment::running(session) == Some(AssessmentKind::Exam) {
         let name = context.symbols.pick("? ↓", "? down");
-        keys.extend(useful(context, [(name, "key-next-task", Action::Down)]));
+        keys.extend(of_sheet(context, name, "key-next-task", Action::Down));
     }
 
     let help = [Action::Hint, Action::Why, Action::Fault, Action::Flag, Action::HandIn];
     keys.extend(from_shell(context, &help));
-    keys.extend(useful(context, [("? {", "key-go-back", Action::PreviousAction)]));
+    keys.extend(together(context, &[Action::PreviousAction], "key-go-back").map(Key::after_sheet));
     keys.extend(from_shell(context, &[Action::NextPane]));
     keys
 }
@@ -214,8 +230,7 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
     let mut keys = of_lab(seen, Target::Key);
     if crate::lab::board::shown(active).is_some() {
         let count = crate::lab::board::row_count(&active.session);
-        let name = format!("1{}{count} enter", context.symbols.pick("…", "-"));
-        keys.push(Key::new(name, "key-board-account", None));
+        keys.push(numbers(context, count, "key-board-account"));
         keys.push(back_to_story());
         return keys;
     }
@@ -231,11 +246,7 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
     if let Some(comparison) = account::comparison(&active.view.lab)
         .filter(|_| account::on_enter(context, active).is_none())
     {
-        let name = match comparison.alternatives.len() {
-            1 => "1 enter".to_owned(),
-            count => format!("1{}{count} enter", context.symbols.pick("…", "-")),
-        };
-        keys.insert(0, Key::new(name, "key-lab-show", None));
+        keys.insert(0, numbers(context, comparison.alternatives.len(), "key-lab-show"));
     }
 
     if seen.must_read_on && account::on_enter(context, active).is_none() {
@@ -261,13 +272,19 @@ pub fn of_failures(context: &Context<'_>, seen: &Seen) -> Vec<Key> {
     keys
 }
 
+/// `1…3 enter`: the choice of one among `count`.
+fn numbers(context: &Context<'_>, count: usize, hint: &'static str) -> Key {
+    let rest = if count == 1 {
+        String::new()
+    } else {
+        format!("{}{count}", context.symbols.pick("…", "-"))
+    };
+    Key::new(format!("1{rest} enter"), hint, None)
+}
+
 /// What enter does at an empty prompt, or after a number.
 fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
     let enter = |hint| Key::new("enter", hint, Some(Target::ForStory(Action::Enter)));
-    let number = |count: usize, hint| {
-        let range = format!("1{}{count}", context.symbols.pick("…", "-"));
-        Key::new(format!("{} enter", if count == 1 { "1" } else { &range }), hint, None)
-    };
 
     if context.session().is_some_and(Session::is_in_the_past) {
         return vec![enter("key-present")];
@@ -276,10 +293,10 @@ fn for_enter(context: &Context<'_>, lesson: &Lesson, seen: &Seen) -> Vec<Key> {
         _ if seen.has_found_entry => vec![Key::new("enter", "key-open", None), back_to_story()],
         _ if seen.has_more_reference => vec![enter("key-read-on"), back_to_story()],
         (Some(0), _) => vec![back_to_story()],
-        (Some(count), _) => vec![number(count, "key-unfold"), back_to_story()],
+        (Some(count), _) => vec![numbers(context, count, "key-unfold"), back_to_story()],
         _ if shortcut::skippable(context).is_some() => vec![enter("key-skip")],
         _ if seen.must_read_on => vec![enter("key-read-on")],
-        (_, Some(question)) => vec![number(question.options.len(), "key-answer")],
+        (_, Some(question)) => vec![numbers(context, question.options.len(), "key-answer")],
         _ if is_away_from_host(context) => vec![enter("key-log-in")],
         _ => Vec::from_iter(instruction::awaits_key(lesson).then(|| enter("key-continue"))),
     }
@@ -397,21 +414,19 @@ fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
     let pause = if session.pace().is_paused() { "key-resume" } else { "key-pause" };
     // The help has a row for only one of them at 80×24.
     let way_back = match session.is_in_the_past() {
-        true => ("{ }", "key-deeds", Action::PreviousAction),
-        false => ("u", "key-undo", Action::Undo),
+        true => together(context, &[Action::PreviousAction, Action::NextAction], "key-deeds"),
+        false => together(context, &[Action::Undo], "key-undo"),
     };
-    let mut keys = useful(
-        context,
-        [
-            ("space", pause, Action::TogglePause),
-            ("+ -", "key-speed", Action::Faster),
-            ("[ ]", "key-scrub", Action::ScrubBack),
-            way_back,
-            ("f", "key-fork", Action::Fork),
-            (". >", "key-steps", Action::StepEvent),
-            ("b", "key-bookmark", Action::Bookmark),
-        ],
-    );
+    let all = [
+        together(context, &[Action::TogglePause], pause),
+        together(context, &[Action::Faster, Action::Slower], "key-speed"),
+        together(context, &[Action::ScrubBack, Action::ScrubForward], "key-scrub"),
+        way_back,
+        together(context, &[Action::Fork], "key-fork"),
+        together(context, &[Action::StepEvent, Action::StepSecond], "key-steps"),
+        together(context, &[Action::Bookmark], "key-bookmark"),
+    ];
+    let mut keys = Vec::from_iter(all.into_iter().flatten());
 
     // In the past, it is the key that is looked for.
     let place = if session.is_in_the_past() { 0 } else { keys.len().min(5) };
@@ -421,8 +436,9 @@ fn time_keys(context: &Context<'_>, session: &Session) -> Vec<Key> {
 
 fn view_keys(context: &Context<'_>) -> Vec<Key> {
     let mut keys = mapped(context, &[Action::NextPane, Action::Reference, Action::Command]);
-    let enlarge = ("z", "key-enlarge", Action::Resize(Resize::Enlarge));
-    keys.extend(useful(context, [enlarge, ("f4", "key-whole-screen", Action::WholeScreen)]));
+    let whole = name_on(ScreenName::Prompt, &Action::WholeScreen);
+    keys.extend(of_sheet(context, "z", "key-enlarge", Action::Resize(Resize::Enlarge)));
+    keys.extend(of_sheet(context, &whole, "key-whole-screen", Action::WholeScreen));
     keys.extend(mapped(context, &[Action::OwnShell, Action::Serve]));
     keys
 }

@@ -132,7 +132,7 @@ pub fn is_needed(repair: &Fault, history: &[Fault]) -> bool {
         Fault::FreeDisk { node: own } => since.any(|it| matches!(it, Fault::FillDisk { node } | Fault::FillInodes { node } if node == own)),
         Fault::MendNetworkPlugin { node: own } => since.any(|it| matches!(it, Fault::LoseNetworkPlugin { node } | Fault::BreakNetworkPlugin { node } if node == own)),
         Fault::SlowDisk { node: own, .. } => since.any(|it| matches!(it, Fault::SlowDisk { node, .. } if node == own)),
-        Fault::RegistryUp { .. } => since.any(|it| it.name().starts_with("Registry")),
+        Fault::RegistryUp { .. } => since.any(|it| fault_effect::is_of_registry(it)),
         _ => true,
     }
 }
@@ -180,7 +180,12 @@ pub fn matching(context: &Context<'_>, words: &str, selected: Option<&str>) -> V
     // Repairs first, then the faults of the selected item, then by rank.
     options.stable_sort_by_key(|option| {
         let is_selected = selected.is_some_and(|name| option.is_about(name));
-        (rank(option) > 0, !is_selected, rank(option), option.hits_control_plane(cluster))
+        (
+            rank(option) != Rank::Repair,
+            !is_selected,
+            rank(option),
+            option.hits_control_plane(cluster),
+        )
     });
 
     // `x` and enter, pressed out of curiosity, must not take kubectl away.
@@ -192,18 +197,35 @@ pub fn matching(context: &Context<'_>, words: &str, selected: Option<&str>) -> V
     options
 }
 
-/// The order of the faults: repairs first, then frequent faults, disks and registries last.
-fn rank(option: &FaultOption) -> u8 {
-    match caption(&option.fault) {
-        "fault-heal" | "fault-node-up" | "fault-start" | "fault-uncordon"
-        | "fault-equipment-up" => 0,
-        "fault-node-down" | "fault-node-shutdown" | "fault-equipment-down" => 1,
-        "fault-partition" => 2,
-        "fault-stop" => 3,
-        "fault-kill" => 4,
-        "fault-delete-pod" => 5,
-        "fault-cordon" => 6,
-        _ => 7,
+/// The order of the palette: what ends an outage, then frequent faults, and disks and registries last.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Repair,
+    Power,
+    Partition,
+    Component,
+    Container,
+    Pod,
+    Cordon,
+    Rare,
+}
+
+fn rank(option: &FaultOption) -> Rank {
+    match option.fault {
+        Fault::Heal
+        | Fault::NodeUp { .. }
+        | Fault::StartComponent { .. }
+        | Fault::Uncordon { .. }
+        | Fault::EquipmentUp { .. } => Rank::Repair,
+        Fault::NodeDown { .. } | Fault::NodeShutdown { .. } | Fault::EquipmentDown { .. } => {
+            Rank::Power
+        }
+        Fault::Partition { .. } => Rank::Partition,
+        Fault::StopComponent { .. } => Rank::Component,
+        Fault::KillContainer { .. } => Rank::Container,
+        Fault::DeletePod { .. } => Rank::Pod,
+        Fault::Cordon { .. } => Rank::Cordon,
+        _ => Rank::Rare,
     }
 }
 

@@ -61,9 +61,26 @@ pub fn caption(fault: &Fault) -> &'static str {
     }
 }
 
+/// Whether it breaks a registry of images.
+pub(crate) fn is_of_registry(fault: &Fault) -> bool {
+    matches!(
+        fault,
+        Fault::RegistryDown { .. }
+            | Fault::RegistryTimesOut { .. }
+            | Fault::RegistrySlow { .. }
+            | Fault::RegistryRateLimited { .. }
+            | Fault::RegistryPrivate { .. }
+    )
+}
+
+/// The text `effect-cordon` belongs to `fault-cordon`, and so on.
+fn effect_id(fault: &Fault) -> String {
+    caption(fault).replacen("fault", "effect", 1)
+}
+
 /// What a fault does to any target, for those that have such a text.
 pub fn general_effect(context: &Context<'_>, fault: &Fault) -> Option<String> {
-    let id = caption(fault).replacen("fault", "effect", 1);
+    let id = effect_id(fault);
     context.locale.has(&id).then(|| context.text(&id))
 }
 
@@ -139,25 +156,21 @@ pub fn injected(locale: &Locale, fault: &Fault) -> (String, Meaning) {
 /// How to undo a fault; `None` for a repair.
 #[must_use]
 pub fn undo(locale: &Locale, fault: &Fault) -> Option<String> {
-    let repair = match caption(fault) {
-        "fault-node-down" | "fault-node-shutdown" => "fault-node-up",
-        "fault-partition"
-        | "fault-slow-network"
-        | "fault-lossy-network"
-        | "fault-small-packets" => "fault-heal",
-        "fault-equipment-down" | "fault-lossy-switch" => "fault-equipment-up",
-        "fault-cordon" => "fault-uncordon",
-        "fault-fill-disk" | "fault-fill-inodes" => "fault-free-disk",
-        "fault-slow-disk" | "fault-stalling-disk" => "fault-quick-disk",
-        "fault-lose-plugin" | "fault-break-plugin" => "fault-mend-plugin",
-        "fault-stop" => "fault-start",
-        "fault-registry-up" => return None,
-        other if other.starts_with("fault-registry-") => "fault-registry-up",
-        other => {
-            return locale
-                .has(&other.replacen("fault", "effect", 1))
-                .then(|| locale.text("fault-undo-rewind"));
-        }
+    let repair = match fault {
+        Fault::NodeDown { .. } | Fault::NodeShutdown { .. } => "fault-node-up",
+        Fault::Partition { .. }
+        | Fault::SlowNetwork { .. }
+        | Fault::LossyNetwork { .. }
+        | Fault::SmallPackets { .. } => "fault-heal",
+        Fault::EquipmentDown { .. } | Fault::LossySwitch { .. } => "fault-equipment-up",
+        Fault::Cordon { .. } => "fault-uncordon",
+        Fault::FillDisk { .. } | Fault::FillInodes { .. } => "fault-free-disk",
+        Fault::SlowDisk { millis, .. } if *millis > DISK_MILLIS => "fault-quick-disk",
+        Fault::LoseNetworkPlugin { .. } | Fault::BreakNetworkPlugin { .. } => "fault-mend-plugin",
+        Fault::StopComponent { .. } => "fault-start",
+        Fault::RegistryUp { .. } => return None,
+        _ if is_of_registry(fault) => "fault-registry-up",
+        _ => return locale.has(&effect_id(fault)).then(|| locale.text("fault-undo-rewind")),
     };
     Some(locale.with("fault-undo", &[("repair", locale.text(repair).into())]))
 }
