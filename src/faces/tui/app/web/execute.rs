@@ -23,7 +23,12 @@ use crate::hit::HitArea;
 use crate::screen::ui_command::{ShellCommand, UiCommand};
 
 /// `side` is what the page shows beside the story.
+#[expect(
+    clippy::too_many_lines,
+    reason = "in one match, a command without an arm does not compile"
+)]
 pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
+    let on_page = |ui: &mut Ui, item| pages::execute(ui, PageCommand::Choose(item));
     ui.notifier.dismiss();
     match command {
         Command::Play { name } if ui.lesson_list.last_unfinished() != Some(&name) => {
@@ -59,15 +64,11 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
             to_front(ui, &actions[..1 + usize::from(opens)]);
         }
         Command::Filter { text } => ui.stack.send_text(&text, 0),
-        // A click may have been on its way while the lesson was closed.
-        _ if ui.active.is_none() => {}
-        command => in_session(ui, command, side),
-    }
-}
+        // The first has had its effect above, and the others are carried out by the page's own state.
+        Command::Dismiss | Command::Search { .. } | Command::Resize(_) | Command::Run { .. } => {}
 
-fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
-    let on_page = |ui: &mut Ui, item| pages::execute(ui, PageCommand::Choose(item));
-    match command {
+        // The rest need a lesson. A click may have been on its way while that was closed.
+        _ if ui.active.is_none() => {}
         Command::GoOn if crate::app::session_command::skip_wait(ui) => {}
         Command::GoOn => {
             ui.stack.return_to_story();
@@ -102,6 +103,8 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
             let in_front = ui.stack.screens().len() - 1 - ui.stack.story_depth();
             ui.stack.send_text(words.trim(), in_front);
         }
+        // The editor or the reference was closed while this was on its way.
+        Command::Paste { .. } | Command::SearchReference { .. } => {}
         Command::BackToStory => ui.stack.return_to_story(),
         Command::Part { index } => on_page(ui, Item::Part(index)),
         Command::Check => on_page(ui, Item::Check),
@@ -157,7 +160,6 @@ fn in_session(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Speed { speed } if speed < 1_000 && ui.refuses(&Action::ScrubBack) => {}
         Command::Speed { speed } => time(ui, TimeCommand::SetSpeed(speed)),
         Command::ShellTab { number } => shell::execute(ui, ShellCommand::SelectTab(number)),
-        _ => {}
     }
 }
 
