@@ -306,6 +306,7 @@ export type Entry = {
 };
 
 export type Field = {
+  gauge?: number;
   hasMark?: boolean;
   meaning: Meaning;
   percents?: number[];

@@ -139,6 +139,14 @@ test("Messages, the hall and the views that lessons name are drawn without termi
       await page.locator(".board").waitFor({ state: "detached" });
     }
 
+    await enter("kubectl create quota small --hard=pods=4,services=5; kubectl create deploy more --image=nginx --replicas=3");
+    await sees("deployment.apps/more created");
+    await press("?");
+    await enter(":quota");
+    await page.locator(".board .field.bad", { hasText: "exceeded quota: small" }).waitFor();
+    await picture("view-quota");
+    await assertAccessible(page);
+
     await page.goto(`${url}#rack-117`);
     await sees("12 running");
     const rack = page.locator(".tiles button").nth(1);

@@ -43,7 +43,7 @@ function show(block: BoardBlock) {
   }
 }
 
-function field({ text, meaning, hasMark, percents }: Field) {
+function field({ text, meaning, hasMark, percents, gauge }: Field) {
   const icon = hasMark && MEANING_ICONS[meaning];
   return (
     <span class={`field ${meaning}`}>
@@ -53,6 +53,11 @@ function field({ text, meaning, hasMark, percents }: Field) {
           {percents.map((percent) => (
             <i style={{ height: `${percent}%` }} />
           ))}
+        </span>
+      )}
+      {typeof gauge === "number" && (
+        <span class="gauge">
+          <i style={{ width: `${gauge}%` }} />
         </span>
       )}
       {text}

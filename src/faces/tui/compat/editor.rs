@@ -10,6 +10,7 @@ use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 
+use crate::hit::HitAreas;
 use crate::screen::ui_command::{EditResult, EditTarget, UiCommand};
 use crate::screen::{Cover, PastedKeys, Screen};
 use crate::screen_context::ScreenContext;
@@ -171,7 +172,13 @@ impl Screen for Editor {
         vec![UiCommand::Handled]
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         pane::popup(buffer, area, context.theme, &self.title(context));
         let inside = inside(area);
 

@@ -157,7 +157,12 @@ impl<S: Adapter> Screen for S {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        self.living().draw(&context.living(), area, buffer)
+        let mut context = context.living();
+        // The screen of a lesson lays itself out in the whole body.
+        if self.living().name() == podlab_app::screen_name::ScreenName::Lesson {
+            context.body = area;
+        }
+        self.living().paint(&context, area, buffer, &mut HitAreas::default())
     }
 
     fn paint(

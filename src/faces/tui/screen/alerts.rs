@@ -13,6 +13,7 @@ use podlab_session::{AlertInstance, Monitor};
 
 use super::Screen;
 use super::ui_command::UiCommand;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::{pane, scroll, text};
 
@@ -159,7 +160,13 @@ impl Screen for AlertsScreen {
         vec![UiCommand::Handled]
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inside = pane::section(
             buffer,
             area,

@@ -16,6 +16,7 @@ use podlab_picture::Picture;
 
 use super::Screen;
 use super::ui_command::{TimeCommand, UiCommand};
+use crate::hit::HitAreas;
 use crate::matrix::{Density, Drawing};
 use crate::screen_context::ScreenContext;
 use crate::widget::{scroll, text};
@@ -150,7 +151,13 @@ impl Screen for Compare {
         }
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let Some(branches) = branches(context) else { return };
         let areas = Areas::new(area, &branches);
         draw_pictures(context, &branches, areas.pictures, buffer);

@@ -13,6 +13,7 @@ use podlab_app::symbols::Meaning;
 
 use super::Screen;
 use super::ui_command::{EditResult, EditTarget, UiCommand};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
 use crate::widget::{pane, text};
@@ -58,7 +59,13 @@ impl Screen for Editor {
         }]
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
         for (row, line) in (0..inside.height).zip(self.text.lines()) {
             text::put_at(buffer, inside, (1, row), line, self.theme.style(Meaning::Text));

@@ -16,6 +16,7 @@ use podlab_session::{Cluster, ComponentName, ControlPlaneNode};
 
 use super::Screen;
 use super::ui_command::UiCommand;
+use crate::hit::HitAreas;
 use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
 use crate::widget::{pane, scroll, text};
@@ -149,7 +150,13 @@ impl Screen for EtcdScreen {
         }
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let Some(cluster) = context.cluster() else { return };
         let mut members = members(context, cluster);
         members.extend(problems(context, cluster, usize::from(area.width).saturating_sub(4)));

@@ -10,6 +10,7 @@ use podlab_app::symbols::Meaning;
 
 use super::ui_command::UiCommand;
 use super::{Cover, Screen};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::input::Input;
 use crate::widget::text;
@@ -54,7 +55,13 @@ impl Screen for Filter {
         }
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         Clear.render(area, buffer);
         let (shown, _) = self.input.window(usize::from(area.width).saturating_sub(3));
         text::put_at(buffer, area, (0, 0), "/ ", context.style(Meaning::Key));

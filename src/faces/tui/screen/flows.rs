@@ -17,6 +17,7 @@ use podlab_session::access::FlowControl;
 
 use super::Screen;
 use super::ui_command::UiCommand;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::{gauge, pane, scroll};
 
@@ -147,7 +148,13 @@ impl Screen for FlowsScreen {
         vec![UiCommand::Handled]
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inside =
             pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);

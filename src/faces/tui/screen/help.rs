@@ -49,7 +49,13 @@ impl Screen for Help {
         Vec::from_iter(closes.then_some(UiCommand::Close))
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let has_shell = context.active.is_some() && !panes::keeps_keyboard(context, self.screen);
         let title = context.text(if has_shell { "help-after-sheet" } else { "key-help" });
         let inside = pane::popup(buffer, area, context.theme, &title).inner(Margin::new(1, 0));

@@ -14,6 +14,7 @@ use podlab_session::{ContainerState, ProcessInfo, Sample, SignalOutcome};
 
 use super::ui_command::UiCommand;
 use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::{gauge, pane, scroll, sparkline, text};
 
@@ -373,7 +374,13 @@ impl Screen for InspectScreen {
         }
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inspection = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
         let place = inspection
             .as_ref()

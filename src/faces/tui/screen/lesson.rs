@@ -137,11 +137,6 @@ impl Screen for LessonScreen {
         Vec::from_iter(command)
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let context = ScreenContext { body: area, ..*context };
-        self.paint(&context, area, buffer, &mut HitAreas::default());
-    }
-
     /// `area` is the part of the body that no other view covers.
     fn paint(
         &self,

@@ -142,21 +142,14 @@ pub trait Screen {
     /// Does a small part of something that takes longer than a frame.
     fn work(&self, _context: &ScreenContext<'_>) {}
 
-    /// A screen implements this if nothing on it can be clicked, and else [`Self::paint`].
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        self.paint(context, area, buffer, &mut HitAreas::default());
-    }
-
     /// Draws, and adds what can be clicked to `hits`.
     fn paint(
         &self,
         context: &ScreenContext<'_>,
         area: Rect,
         buffer: &mut Buffer,
-        _hits: &mut HitAreas,
-    ) {
-        self.draw(context, area, buffer);
-    }
+        hits: &mut HitAreas,
+    );
 
     /// The part of `area` that it leaves to the running cluster of home.
     fn preview_place(&self, _context: &ScreenContext<'_>, _area: Rect) -> Option<PreviewPlace> {

@@ -5,13 +5,13 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
+use podlab_app::pane::quota::{self, Limit, Quota};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
-use podlab_model::core::ResourceQuota;
-use podlab_model::metav1::WireQuantity;
-use podlab_model::{Kind, Meta, Object, Quantity, Resource};
-use podlab_session::RolloutStatus;
+use podlab_app::web::board::{Board, BoardBlock, Field};
+use podlab_app::web::content::Content;
+use podlab_model::{Kind, Object};
 
 use super::ui_command::UiCommand;
 use super::{Screen, object_actions};
@@ -28,42 +28,32 @@ pub struct QuotaScreen {
     cursor: usize,
 }
 
-/// A quantity in thousandths; 0 if it is absent, invalid or negative.
-pub(super) fn milli(quantity: Option<&WireQuantity>) -> u64 {
-    let read = quantity.and_then(|wire| Quantity::try_from(wire).ok());
-    read.map_or(0, |quantity| u64::try_from(quantity.milli_value()).unwrap_or(0))
+fn meaning(limit: &Limit) -> Meaning {
+    gauge::meaning(limit.used.thousandths, limit.hard.thousandths)
 }
 
 fn lines(
     context: &ScreenContext<'_>,
-    quota: &ResourceQuota,
+    quota: &Quota,
     is_selected: bool,
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let name = format!("{}/{}", quota.metadata.namespace(), quota.metadata.name());
     let symbol = context.theme.pointer(is_selected);
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Accent });
-    let mut lines = vec![text::line(format!("{symbol} {name}"), style)];
+    let mut lines = vec![text::line(format!("{symbol} {}", quota.name), style)];
 
-    let hard = quota.spec.as_ref().and_then(|spec| spec.hard.as_ref());
-    let used = quota.status.as_ref().and_then(|status| status.used.as_ref());
-    for (resource, limit) in hard.into_iter().flatten() {
-        let spent = used.and_then(|used| used.get(resource));
-        let used_milli = milli(spent);
-        let hard_milli = milli(Some(limit));
-        let meaning = gauge::meaning(used_milli, hard_milli);
-        let width = columns.saturating_sub(NAME + 2 * AMOUNT + 9).clamp(4, 50);
+    let width = columns.saturating_sub(NAME + 2 * AMOUNT + 9).clamp(4, 50);
+    for limit @ Limit { resource, used, hard } in &quota.limits {
         lines.push(context.spans(vec![
             (format!("    {}", text::fit(resource, NAME, "~")), Meaning::Text),
-            (gauge::bar(context.theme, used_milli, hard_milli, width), meaning),
-            (format!(" {:>AMOUNT$}", spent.map_or("?", |spent| spent.0.as_str())), meaning),
-            (format!(" / {:<AMOUNT$}", limit.0), Meaning::Muted),
+            (gauge::bar(context.theme, used.thousandths, hard.thousandths, width), meaning(limit)),
+            (format!(" {:>AMOUNT$}", used.text), meaning(limit)),
+            (format!(" / {:<AMOUNT$}", hard.text), Meaning::Muted),
         ]));
     }
 
-    for (workload, refused) in refused(context, quota) {
-        let text = text::wrap(&format!("{workload}: {refused}"), columns.saturating_sub(6));
-        for (row, part) in text.into_iter().enumerate() {
+    for refusal in &quota.refusals {
+        for (row, part) in text::wrap(refusal, columns.saturating_sub(6)).into_iter().enumerate() {
             let symbol = if row == 0 { context.theme.symbol(Meaning::Bad) } else { " " };
             lines.push(context.line(format!("  {symbol} {part}"), Meaning::Bad));
         }
@@ -73,21 +63,10 @@ fn lines(
     lines
 }
 
-/// The workloads that get no Pods because of this quota, with the error messages.
-fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, String)> {
-    let Some(cluster) = context.cluster() else { return Vec::new() };
-    // The comma keeps the quota `a` from matching the message of `ab`.
-    let marker = format!("exceeded quota: {},", quota.metadata.name());
-    let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
-    let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
-    let in_namespace = in_namespace.filter(|key| *key.namespace == *quota.metadata.namespace());
-    let refused_workloads = in_namespace.filter_map(|key| match cluster.rollout_status(&key) {
-        Some(RolloutStatus::CreateFailed(text)) if text.contains(&marker) => {
-            Some((key.to_string(), text))
-        }
-        _ => None,
-    });
-    refused_workloads.collect()
+fn fields(limit: &Limit) -> Vec<Field> {
+    let Limit { resource, used, hard } = limit;
+    let amounts = Field::new(format!("{} / {}", used.text, hard.text), meaning(limit));
+    vec![Field::plain(resource), amounts.with_gauge(used.thousandths, hard.thousandths)]
 }
 
 impl Screen for QuotaScreen {
@@ -119,7 +98,6 @@ impl Screen for QuotaScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let quotas = context.objects(Kind::ResourceQuota);
         let inside = pane::section(
             buffer,
             area,
@@ -130,7 +108,7 @@ impl Screen for QuotaScreen {
 
         let mut all = Vec::new();
         let mut starts = Vec::new();
-        for (index, quota) in quotas.iter().filter_map(ResourceQuota::of).enumerate() {
+        for (index, quota) in quota::all(context).iter().enumerate() {
             starts.push(all.len());
             all.extend(lines(context, quota, index == self.cursor, usize::from(inside.width)));
         }
@@ -147,5 +125,19 @@ impl Screen for QuotaScreen {
                 hits.add(row, Target::Row { index, opens: index == self.cursor });
             }
         }
+    }
+
+    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        let (mut board, quotas) = (Board::default(), quota::all(context));
+        board.facts(quotas.is_empty().then(|| Field::muted(context.text("quota-none"))));
+
+        for (first, quota) in quotas.iter().enumerate() {
+            // A name is a row of its own, so that it can be chosen.
+            let (rows, cursor) = (vec![vec![Field::plain(&quota.name)]], Some(self.cursor));
+            board.blocks.push(BoardBlock::Table { heads: Vec::new(), rows, cursor, first });
+            board.list(quota.limits.iter().map(fields));
+            board.facts(quota.refusals.iter().map(|it| Field::marked(it, Meaning::Bad)));
+        }
+        board.into()
     }
 }

@@ -6,19 +6,20 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::pane::termination::{event_meaning, sentence};
+use podlab_app::pane::termination::{Row, rows};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::web::board::{Board, Field};
 use podlab_app::web::content::Content;
 use podlab_app::web::termination::time_lines;
 use podlab_engine::{SimDuration, SimTime, Sort};
+use podlab_explain::PodTermination;
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
-use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
 
 use super::ui_command::UiCommand;
 use super::{Screen, object_actions};
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::{pane, scroll, termination_lanes, text};
 
@@ -46,6 +47,13 @@ impl Side {
     fn new(branch: &'static str, termination: &PodTermination, now: SimTime) -> Self {
         Self { branch, termination: termination.clone(), now }
     }
+
+    /// How many requests it has cost, in words.
+    fn losses(&self, context: &ScreenContext<'_>) -> String {
+        context
+            .locale
+            .with("ending-lost-all", &[("count", self.termination.lost_requests().into())])
+    }
 }
 
 struct Shown {
@@ -53,6 +61,19 @@ struct Shown {
     /// The position of the selected termination among all, of which there are `count`.
     index: usize,
     count: usize,
+}
+
+impl Shown {
+    /// The sides share one time axis, so that they can be compared.
+    fn axis(&self) -> SimDuration {
+        let spans = self.sides.iter().map(|side| span(&side.termination, side.now));
+        spans.fold(SimDuration::from_secs(1), SimDuration::max)
+    }
+
+    /// `2/3` for the second oldest of three.
+    fn place(&self) -> String {
+        format!("{}/{}", self.count - self.index, self.count)
+    }
 }
 
 impl TerminationScreen {
@@ -119,77 +140,35 @@ impl TerminationScreen {
     }
 }
 
-/// `+12.345`, from the start of the termination.
-fn offset(termination: &PodTermination, at: SimTime) -> String {
-    let span = at.since(termination.started_at).as_millis();
-    format!("+{}.{:03}", span / 1_000, span % 1_000)
-}
-
 fn lines(
     context: &ScreenContext<'_>,
     termination: &PodTermination,
     width: usize,
 ) -> Vec<Line<'static>> {
-    let mut lines = Vec::new();
-    // Of a series of like events, only the first is written out.
-    for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
-        let [event, .., last] = alike else {
-            lines.extend(
-                alike.iter().flat_map(|event| event_lines(context, termination, event, width)),
-            );
-            continue;
-        };
-
-        lines.extend(event_lines(context, termination, event, width));
-        let values =
-            [("count", (alike.len() - 1).into()), ("at", offset(termination, last.at).into())];
-        let again = format!("{:>11}{}", "", context.locale.with("ending-again", &values));
-        lines.push(context.line(again, Meaning::Muted));
-    }
-
-    if termination.ended_at.is_none() {
-        lines.push(context.line(context.text("ending-goes-on"), Meaning::Busy));
-    }
-    lines
-}
-
-/// The same for a web page.
-fn rows(context: &ScreenContext<'_>, termination: &PodTermination) -> Vec<Vec<Field>> {
-    let mut rows = Vec::new();
-    for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
-        let [event, repeats @ ..] = alike else { continue };
-        let (text, meaning) = sentence(context, &event.what);
-        let when = Field::muted(offset(termination, event.at));
-        rows.push(vec![when, Field::marked(text, event_meaning(event, meaning))]);
-
-        if let Some(last) = repeats.last() {
-            let values =
-                [("count", repeats.len().into()), ("at", offset(termination, last.at).into())];
-            rows.push(vec![
-                Field::plain(""),
-                Field::muted(context.locale.with("ending-again", &values)),
-            ]);
+    let lines_of = |row| match row {
+        Row::Event { when, text, meaning } => {
+            let head = format!("{when:>8} {} ", context.theme.symbol(meaning));
+            let indent = text::width(&head);
+            let heads = std::iter::once(head).chain(std::iter::repeat(" ".repeat(indent)));
+            let parts = heads.zip(text::wrap(&text, width.saturating_sub(indent)));
+            parts
+                .map(|(head, part)| context.spans(vec![(head, Meaning::Muted), (part, meaning)]))
+                .collect()
         }
-    }
-    rows
+        Row::Repeats(text) => vec![context.line(format!("{:>11}{text}", ""), Meaning::Muted)],
+        Row::GoesOn(text) => vec![context.line(text, Meaning::Busy)],
+    };
+    rows(context, termination).into_iter().flat_map(lines_of).collect()
 }
 
-/// An event, wrapped to the width.
-fn event_lines(
-    context: &ScreenContext<'_>,
-    termination: &PodTermination,
-    event: &TimedEvent<TerminationEvent>,
-    width: usize,
-) -> Vec<Line<'static>> {
-    let (text, meaning) = sentence(context, &event.what);
-    let meaning = event_meaning(event, meaning);
-    let when = format!("{:>8} {} ", offset(termination, event.at), context.theme.symbol(meaning));
-    let parts = text::wrap(&text, width.saturating_sub(text::width(&when))).into_iter().enumerate();
-    let lines = parts.map(|(row, part)| {
-        let head = if row == 0 { when.clone() } else { " ".repeat(text::width(&when)) };
-        context.spans(vec![(head, Meaning::Muted), (part, meaning)])
-    });
-    lines.collect()
+fn fields(row: Row) -> Vec<Field> {
+    match row {
+        Row::Event { when, text, meaning } => {
+            vec![Field::muted(when), Field::marked(text, meaning)]
+        }
+        Row::Repeats(text) => vec![Field::plain(""), Field::muted(text)],
+        Row::GoesOn(text) => vec![Field::plain(""), Field::marked(text, Meaning::Busy)],
+    }
 }
 
 /// The length of the time axis for a termination.
@@ -202,18 +181,17 @@ fn span(termination: &PodTermination, now: SimTime) -> SimDuration {
         .filter(|_| termination.ended_at.is_none() || killed)
         .unwrap_or(termination.started_at);
     let until = termination.ended_at.unwrap_or(now).max(termination.last_event_at()).max(deadline);
-    until.since(termination.started_at).max(SimDuration::from_secs(1))
+    until.since(termination.started_at)
 }
 
 fn draw_termination(
     context: &ScreenContext<'_>,
-    Side { branch, termination, now }: &Side,
+    side @ Side { branch, termination, now }: &Side,
     (axis, top, focus): (SimDuration, usize, pane::Focus),
     area: Rect,
     buffer: &mut Buffer,
 ) {
-    let lost =
-        context.locale.with("ending-lost-all", &[("count", termination.lost_requests().into())]);
+    let lost = side.losses(context);
     let branch = if branch.is_empty() { String::new() } else { format!("{branch}  ") };
     let name = text::pod_name(
         &termination.pod.name,
@@ -277,7 +255,13 @@ impl Screen for TerminationScreen {
         vec![UiCommand::Handled]
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let Some(shown) = self.shown(context) else {
             let inside = pane::section(
                 buffer,
@@ -294,14 +278,7 @@ impl Screen for TerminationScreen {
             return;
         };
 
-        // Both sides share one time axis, so that they can be compared.
-        let axis = shown
-            .sides
-            .iter()
-            .map(|side| span(&side.termination, side.now))
-            .max()
-            .unwrap_or(SimDuration::from_secs(1));
-
+        let axis = shown.axis();
         let width = area.width / shown.sides.len() as u16;
         for (number, side) in (0..).zip(&shown.sides) {
             let x = area.x + number * width;
@@ -311,7 +288,7 @@ impl Screen for TerminationScreen {
             draw_termination(context, side, (axis, self.top, focus), part, buffer);
         }
 
-        let index = format!(" {}/{} ", shown.count - shown.index, shown.count);
+        let index = format!(" {} ", shown.place());
         let column = area.width.saturating_sub(text::width(&index) as u16 + 2);
         text::put_at(
             buffer,
@@ -324,18 +301,16 @@ impl Screen for TerminationScreen {
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let mut board = Board::default();
-        let Some(Shown { sides, index, count }) = self.shown(context) else {
+        let Some(shown) = self.shown(context) else {
             board.facts([Field::muted(self.absence(context))]);
             return board.into();
         };
 
         // The charts stand together, so that they can be compared.
-        let axis = sides.iter().map(|side| span(&side.termination, side.now)).max()?;
+        let (sides, axis) = (&shown.sides, shown.axis());
         let name = |side: &Side| format!("{} {}", side.branch, side.termination.pod.name);
-        for side @ Side { termination, now, .. } in &sides {
-            let lost = context
-                .locale
-                .with("ending-lost-all", &[("count", termination.lost_requests().into())]);
+        for side @ Side { termination, now, .. } in sides {
+            let lost = side.losses(context);
             board.heading(format!(
                 "{} · {} · {lost}",
                 name(side),
@@ -344,16 +319,13 @@ impl Screen for TerminationScreen {
             board.blocks.push(time_lines(context, termination, *now, axis));
         }
 
-        for side in &sides {
+        for side in sides {
             if sides.len() > 1 {
                 board.heading(name(side));
             }
-            board.list(rows(context, &side.termination));
-            if side.termination.ended_at.is_none() {
-                board.facts([Field::marked(context.text("ending-goes-on"), Meaning::Busy)]);
-            }
+            board.list(rows(context, &side.termination).into_iter().map(fields));
         }
-        board.facts([Field::muted(format!("{}/{count}", count - index))]);
+        board.facts([Field::muted(shown.place())]);
         board.into()
     }
 }

@@ -19,6 +19,7 @@ use super::filter::Filter;
 use super::ui_command::UiCommand;
 use super::{Screen, object_actions};
 use crate::cells;
+use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::typeset::line_wrap::{Piece, wrap};
 use crate::typeset::markdown::paint_yaml;
@@ -209,7 +210,13 @@ impl Screen for TextScreen {
         word.clone_into(&mut self.search);
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inside =
             pane::section(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));

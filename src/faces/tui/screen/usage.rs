@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
+use podlab_app::pane::quota::milli;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::web::board::{Board, Field, ROWS_MAX};
@@ -16,7 +17,6 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{Sample, Session};
 
 use super::inspect::InspectScreen;
-use super::quota::milli;
 use super::ui_command::UiCommand;
 use super::{Screen, object_actions};
 use crate::hit::HitAreas;

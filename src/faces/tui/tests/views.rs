@@ -110,7 +110,9 @@ impl Bench {
     fn seen(&mut self, (width, height): (u16, u16)) -> String {
         let area = Rect::new(3, 2, width, height);
         let mut whole = Buffer::empty(Rect::new(0, 0, width + 6, height + 4));
-        self.with(|screen, context| screen.draw(context, area, &mut whole));
+        self.with(|screen, context| {
+            screen.paint(context, area, &mut whole, &mut crate::hit::HitAreas::default())
+        });
 
         let mut inside = Buffer::empty(Rect::new(0, 0, width, height));
         for at in area.positions() {

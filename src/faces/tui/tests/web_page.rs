@@ -204,6 +204,22 @@ fn ctrl_c_also_drops_the_commands_that_wait() {
 }
 
 #[test]
+fn quotas_arrive_as_gauges_with_the_workloads_that_they_refuse() {
+    let mut visitor = Visitor::at("empty-sandbox");
+    visitor.run("kubectl create quota small --hard=pods=2,configmaps=4");
+    visitor.run("kubectl create deployment web --image=nginx --replicas=3");
+    visitor.wait(5);
+    visitor.send(&json!({"do": "view", "word": "quota"}));
+
+    let fields = objects(&visitor.parts["side"]["view"]);
+    let gauges = Vec::from_iter(fields.iter().filter(|it| it["gauge"].is_number()));
+    assert_eq!(gauges.len(), 2, "{}", visitor.parts["side"]);
+    assert_eq!(**gauges[0], json!({"text": "1 / 4", "meaning": "good", "gauge": 25}));
+    assert_eq!(**gauges[1], json!({"text": "2 / 2", "meaning": "bad", "gauge": 100}));
+    assert!(visitor.parts["side"].to_string().contains("exceeded quota: small"));
+}
+
+#[test]
 fn a_fork_lists_a_dead_node_at_once_and_the_time_bar_is_red_up_to_the_present() {
     let mut visitor = Visitor::at("sandbox");
     visitor.click("Fork");

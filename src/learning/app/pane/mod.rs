@@ -8,6 +8,7 @@ pub mod hall_faults;
 pub mod home;
 pub mod load;
 pub mod network;
+pub mod quota;
 pub mod selection;
 pub mod storage;
 pub mod termination;

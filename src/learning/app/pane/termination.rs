@@ -1,10 +1,51 @@
-//! The events of a Pod's termination as sentences.
+//! The events of a Pod's termination as a list of sentences, which each face draws.
 
-use podlab_explain::{CauseDetail, TerminationEvent, TimedEvent};
+use podlab_engine::SimTime;
+use podlab_explain::{CauseDetail, PodTermination, TerminationEvent, TimedEvent};
 
 use crate::context::Context;
 use crate::symbols::Meaning;
 use crate::wording::signal_outcome;
+
+pub enum Row {
+    Event {
+        /// `+12.345`, from the start of the termination.
+        when: String,
+        text: String,
+        meaning: Meaning,
+    },
+    /// How often the event above has happened again, and until when.
+    Repeats(String),
+    /// That the Pod has not gone yet.
+    GoesOn(String),
+}
+
+/// Of a series of like events, only the first is written out.
+#[must_use]
+pub fn rows(context: &Context<'_>, termination: &PodTermination) -> Vec<Row> {
+    let offset = |at: SimTime| {
+        let span = at.since(termination.started_at).as_millis();
+        format!("+{}.{:03}", span / 1_000, span % 1_000)
+    };
+    let row = |event: &TimedEvent<TerminationEvent>| {
+        let (text, meaning) = sentence(context, &event.what);
+        Row::Event { when: offset(event.at), text, meaning: event_meaning(event, meaning) }
+    };
+
+    let mut rows = Vec::new();
+    for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
+        rows.push(row(&alike[0]));
+        if let [_, .., last] = alike {
+            let values = [("count", (alike.len() - 1).into()), ("at", offset(last.at).into())];
+            rows.push(Row::Repeats(context.locale.with("ending-again", &values)));
+        }
+    }
+
+    if termination.ended_at.is_none() {
+        rows.push(Row::GoesOn(context.text("ending-goes-on")));
+    }
+    rows
+}
 
 /// An event in words.
 pub fn sentence(context: &Context<'_>, what: &TerminationEvent) -> (String, Meaning) {

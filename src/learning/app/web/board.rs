@@ -60,6 +60,9 @@ pub struct Field {
     /// The bars of a small chart before it.
     #[serde(skip_serializing_if = "is_default")]
     pub percents: Vec<u8>,
+    /// How full a gauge before it is, in percent.
+    #[serde(skip_serializing_if = "is_default")]
+    pub gauge: Option<u8>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -87,7 +90,7 @@ pub struct Period {
 
 impl Field {
     pub fn new(text: impl Into<String>, meaning: Meaning) -> Self {
-        Self { text: text.into(), meaning, has_mark: false, percents: Vec::new() }
+        Self { text: text.into(), meaning, has_mark: false, percents: Vec::new(), gauge: None }
     }
 
     pub fn plain(text: impl Into<String>) -> Self {
@@ -100,6 +103,11 @@ impl Field {
 
     pub fn marked(text: impl Into<String>, meaning: Meaning) -> Self {
         Self { has_mark: true, ..Self::new(text, meaning) }
+    }
+
+    pub fn with_gauge(self, used: u64, capacity: u64) -> Self {
+        let percent = u128::from(used) * 100 / u128::from(capacity.max(1));
+        Self { gauge: Some(percent.min(100) as u8), ..self }
     }
 
     /// With the latest values as bars, scaled to `capacity` or to the largest if that is more.

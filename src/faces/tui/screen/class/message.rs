@@ -10,6 +10,7 @@ use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::{Content, Dialog, Remark};
 use podlab_classroom::protocol::Order;
 
+use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Cover, Screen};
 use crate::screen_context::ScreenContext;
@@ -87,7 +88,13 @@ impl Screen for MessageLine {
         }))
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
         let (shown, _) = self.window(area);
         text::put_at(buffer, inside, (1, 0), &shown, context.style(Meaning::Input));

@@ -14,6 +14,7 @@ use podlab_session::{RequestTrace, TraceSource, TraceTarget};
 
 use super::Screen;
 use super::filter::Filter;
+use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::why::WhyScreen;
 use crate::screen_context::ScreenContext;
@@ -196,7 +197,13 @@ impl Screen for RouteScreen {
         }
     }
 
-    fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
         let from = shown(&self.sender(context));
         let caption = format!("{from} {} {}", context.theme.pick("→", "->"), self.target(context));
         let inside = pane::section(buffer, area, context.theme, &caption, pane::Focus::Here);
