@@ -10,11 +10,11 @@ use podlab_engine::Sort;
 use podlab_explain::diagnosis::TEXTS;
 use podlab_scenario::Scenario;
 use podlab_scenario::course::{self, Course};
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::killercoda::Converted;
 use podlab_scenario::lint::course::{Placed, lint_course, misspelt_needs, unknown_reviews};
 use podlab_scenario::lint::story::warning;
 use podlab_scenario::lint::{Finding, Severity};
-use podlab_scenario::teaching::Teaching;
 
 use super::BAD_INPUT;
 use super::args::{Format, Paths};
@@ -91,7 +91,7 @@ fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
             .any(|it| it.english.lines().any(|line| line.starts_with(&format!("{reason} ="))))
     };
 
-    let reasons = Teaching::of(&lesson).leaves.iter().enumerate();
+    let reasons = ScenarioSpec::of(&lesson).leaves.iter().enumerate();
     let findings = reasons.filter(|(_, reason)| !is_known(reason)).map(|(index, reason)| {
         let message = format!("{reason} is not one of the reasons that `why` gives");
         Finding {

@@ -25,8 +25,6 @@ use super::scoring::Scoring;
 use super::size::Size;
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
-use super::staging::Staging;
-use super::teaching::Teaching;
 use super::text::Text;
 use super::{host, prelude};
 
@@ -47,10 +45,13 @@ pub struct Scenario {
     pub text: Arc<str>,
     /// `None` if no step has notes.
     pub(super) text_with_notes: Option<Arc<str>>,
-    /// What is played. A program may edit it first, for example to change the cluster.
+    /// The fields that podlab 0.3 had. A program may edit them before it opens a run, for example to
+    /// change the cluster.
     pub file: Arc<ScenarioFile>,
-    /// All that the text says, including the fields that `file` lacks.
+    /// All fields, which code reads through [`format::ScenarioSpec::of`].
     pub(super) format: Arc<format::ScenarioSpec>,
+    /// The `file` that `format` agrees with. Since this holds it too, an edit has to make a copy.
+    file_in_format: Arc<ScenarioFile>,
     /// The place of each value in the text.
     pub spans: Arc<Spans>,
     pub(super) origins: Arc<Origins>,
@@ -64,9 +65,6 @@ pub struct Scenario {
     host_scenarios: Arc<[OnceLock<Arc<Scenario>>]>,
     /// In the scenario of a host: the step of the exam that it belongs to.
     step_in_exam: Option<usize>,
-    /// By step.
-    pub(super) stagings: Arc<[Staging]>,
-    pub(super) teaching: Arc<Teaching>,
     /// If it was drawn from a card.
     pub(super) draw: Option<CardDraw>,
 }
@@ -76,8 +74,13 @@ impl Scenario {
         source: SourceText,
         origins: Arc<Origins>,
         file: ScenarioFile,
-        format: format::ScenarioSpec,
+        mut format: format::ScenarioSpec,
     ) -> Self {
+        for step in &mut format.steps {
+            step.picture = std::mem::take(&mut step.picture).or(&format.picture);
+        }
+
+        let file = Arc::new(file);
         let hosts = file.spec.steps.iter().filter_map(Step::host);
         let steps = &format.steps;
         Self {
@@ -85,12 +88,11 @@ impl Scenario {
             host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
             draw: None,
-            stagings: steps.iter().map(|step| step.picture.clone().or(&format.picture)).collect(),
-            teaching: Arc::new(Teaching::new(&format)),
             source: source.file,
             text: source.text,
             text_with_notes: None,
-            file: Arc::new(file),
+            file_in_format: Arc::clone(&file),
+            file,
             spans: source.spans,
             origins,
             goals: OnceLock::new(),
@@ -121,6 +123,8 @@ impl Scenario {
         &self.file.metadata.name
     }
 
+    /// The fields that podlab 0.3 had.
+    // New code reads `format::ScenarioSpec::of`, which has all.
     #[must_use]
     pub fn spec(&self) -> &ScenarioSpec {
         &self.file.spec
@@ -197,8 +201,10 @@ impl Scenario {
             let mut file = ScenarioFile::clone(&self.file);
             host.narrow(&mut file.spec, step);
 
+            let file = Arc::new(file);
             Arc::new(Self {
-                file: Arc::new(file),
+                file_in_format: Arc::clone(&file),
+                file,
                 goals: OnceLock::new(),
                 conditions: [OnceLock::new()].into(),
                 host_scenarios: [OnceLock::new()].into(),
@@ -412,6 +418,29 @@ impl Scenario {
         }
         prelude::play(self, cluster).err()
     }
+}
+
+/// The scenario as a run plays it, in which [`format::ScenarioSpec::of`] has the edits of its `file`.
+#[must_use]
+pub fn with_edits(scenario: Arc<Scenario>) -> Arc<Scenario> {
+    if Arc::ptr_eq(&scenario.file, &scenario.file_in_format) {
+        return scenario;
+    }
+
+    let mut edited = Arc::unwrap_or_clone(scenario);
+    let (old, new) = (&edited.file_in_format.spec, &edited.file.spec);
+    crate::compat::edits::apply(old, new, Arc::make_mut(&mut edited.format));
+
+    // What was compiled from the old file is made again.
+    let steps = &edited.file.spec.steps;
+    Arc::new(Scenario {
+        file_in_format: Arc::clone(&edited.file),
+        goals: OnceLock::new(),
+        conditions: steps.iter().map(|_| OnceLock::new()).collect(),
+        host_names: steps.iter().filter_map(Step::host).map(|host| host.name.clone()).collect(),
+        host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
+        ..edited
+    })
 }
 
 /// Applies one object with kubectl; returns the error message if that failed.

@@ -110,7 +110,8 @@ impl Staging {
     /// What holds for a step; after the last one, what holds for that.
     #[must_use]
     pub fn of(scenario: &Scenario, step: usize) -> Option<&Self> {
-        scenario.stagings.get(step).or(scenario.stagings.last())
+        let steps = &scenario.format.steps;
+        steps.get(step).or(steps.last()).map(|step| &step.picture)
     }
 
     pub(super) fn or(self, general: &Self) -> Self {

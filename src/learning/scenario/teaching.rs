@@ -7,34 +7,13 @@
 use podlab_engine::Seed;
 
 use super::draw::shuffle;
-use super::format;
+use super::format::{Choice, ScenarioSpec};
 use super::lesson::Lesson;
 use super::markdown::{Document, Node};
 use super::scenario::Scenario;
 use super::spec::Predict;
 use super::step_progress::{Answer, StepProgress};
 use super::text::{Language, Text};
-
-#[derive(Clone, Debug, Default)]
-pub struct Teaching {
-    /// The concepts that this lesson introduces.
-    pub teaches: Vec<String>,
-    /// The concepts that it takes for granted, without those that they need in turn.
-    pub needs: Vec<String>,
-    /// The reasons of *why* for what the story leaves broken on purpose, such as `node-cordoned`.
-    pub leaves: Vec<String>,
-    pub steps: Vec<StepTeaching>,
-}
-
-#[derive(Clone, Debug, Default)]
-pub struct StepTeaching {
-    /// Whether the prompt suggests nothing.
-    pub is_unaided: bool,
-    /// A piece of each command that is meant to fail.
-    pub fails: Vec<String>,
-    /// By option: what whoever has chosen it reads. Empty if no option has a reply.
-    pub replies: Vec<Text>,
-}
 
 /// The question of a step, as one learner has it.
 pub struct Asked<'l> {
@@ -44,35 +23,10 @@ pub struct Asked<'l> {
     pub answer: Option<Answer>,
     /// Whether the right option may be told.
     pub is_revealed: bool,
-    replies: &'l [Text],
+    reply: Option<&'l Text>,
 }
 
-impl StepTeaching {
-    fn new(step: &format::Step) -> Self {
-        let options = step.predict.iter().flat_map(|question| &question.options);
-        let mut replies: Vec<Text> = options.map(|option| option.reply.clone()).collect();
-        if replies.iter().all(Text::is_empty) {
-            replies.clear();
-        }
-        Self { is_unaided: step.unaided, fails: step.fails.clone(), replies }
-    }
-}
-
-impl Teaching {
-    pub(super) fn new(spec: &format::ScenarioSpec) -> Self {
-        Self {
-            teaches: spec.teaches.clone(),
-            needs: spec.needs.clone(),
-            leaves: spec.leaves.clone(),
-            steps: spec.steps.iter().map(StepTeaching::new).collect(),
-        }
-    }
-
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> &Self {
-        &scenario.teaching
-    }
-
+impl ScenarioSpec {
     /// What the lesson is about: the concepts that it introduces, or else those that it practises.
     #[must_use]
     pub fn concepts(&self) -> &[String] {
@@ -81,7 +35,7 @@ impl Teaching {
 
     #[must_use]
     pub fn is_unaided(&self, step: usize) -> bool {
-        self.steps.get(step).is_some_and(|step| step.is_unaided)
+        self.steps.get(step).is_some_and(|step| step.unaided)
     }
 
     #[must_use]
@@ -89,18 +43,24 @@ impl Teaching {
         self.steps.get(step).is_some_and(|step| step.fails.iter().any(|it| command.contains(it)))
     }
 
+    /// The options of a step's question; none if it has no question.
     #[must_use]
-    pub fn replies(&self, step: usize) -> &[Text] {
-        self.steps.get(step).map_or(&[], |step| &step.replies)
+    pub fn options(&self, step: usize) -> &[Choice] {
+        self.steps.get(step).and_then(|it| it.predict.as_ref()).map_or(&[], |it| &it.options)
+    }
+
+    #[must_use]
+    pub fn is_prediction(&self, step: usize) -> bool {
+        self.options(step).iter().any(|option| !option.reply.is_empty())
     }
 }
 
 /// The index of each option of a step's question, in the order in which they are shown.
 #[must_use]
 pub fn option_order(scenario: &Scenario, step: usize, seed: Seed) -> Vec<usize> {
-    let question = scenario.spec().steps.get(step).and_then(|it| it.predict.as_ref());
-    let mut order = Vec::from_iter(0..question.map_or(0, |it| it.options.len()));
-    if !Teaching::of(scenario).replies(step).is_empty() {
+    let spec = ScenarioSpec::of(scenario);
+    let mut order = Vec::from_iter(0..spec.options(step).len());
+    if spec.is_prediction(step) {
         shuffle(&mut order, &mut seed.stream(&format!("options {} {step}", scenario.name())));
     }
     order
@@ -111,27 +71,26 @@ impl<'l> Asked<'l> {
     pub fn of(lesson: &'l Lesson, step: usize, seed: Seed) -> Option<Self> {
         let scenario = lesson.scenario();
         let predict = scenario.spec().steps.get(step)?.predict.as_ref()?;
-        let replies = Teaching::of(scenario).replies(step);
         let order = option_order(scenario, step, seed);
 
         let (answer, is_revealed) = (lesson.steps()[step].answer, is_revealed(lesson, step));
-        Some(Self { predict, order, answer, is_revealed, replies })
+        let chosen = answer.and_then(|it| ScenarioSpec::of(scenario).options(step).get(it.option));
+        Some(Self { predict, order, answer, is_revealed, reply: chosen.map(|it| &it.reply) })
     }
 
     /// The reply to the option that was chosen.
     #[must_use]
     pub fn reply(&self) -> Option<&'l Text> {
-        self.replies.get(self.answer?.option).filter(|reply| !reply.is_empty())
+        self.reply.filter(|reply| !reply.is_empty())
     }
 }
 
 /// Whether the right option of a step may be told, once the learner has chosen one.
 #[must_use]
 pub fn is_revealed(lesson: &Lesson, step: usize) -> bool {
-    let scenario = lesson.scenario();
-    let is_prediction = !Teaching::of(scenario).replies(step).is_empty();
-    let has_goal = scenario.spec().steps.get(step).is_some_and(|step| step.goal.is_some());
-    !is_prediction || !has_goal || step < lesson.current() || lesson.is_lost()
+    let spec = ScenarioSpec::of(lesson.scenario());
+    let has_goal = spec.steps.get(step).is_some_and(|step| step.goal.is_some());
+    !spec.is_prediction(step) || !has_goal || step < lesson.current() || lesson.is_lost()
 }
 
 /// Whether asking *why* now would add to the help that the learner has taken. It does not where the
@@ -197,9 +156,9 @@ mod tests {
         let run = lesson("[{say: a, reply: Not a.}, b, {say: c, reply: Not c.}]");
         assert!(right_places(&run).iter().all(|count| (75..125).contains(count)));
 
-        let teaching = Teaching::of(run.lesson().scenario());
-        assert!(teaching.is_unaided(0) && teaching.teaches == ["namespace"]);
-        assert_eq!(teaching.replies(0)[2].get(Language::English), "Not c.");
+        let spec = ScenarioSpec::of(run.lesson().scenario());
+        assert!(spec.is_unaided(0) && spec.teaches == ["namespace"]);
+        assert_eq!(spec.options(0)[2].reply.get(Language::English), "Not c.");
         assert!(!is_revealed(run.lesson(), 0));
     }
 

@@ -154,7 +154,7 @@ pub fn check_lint(scenario: &Scenario) -> Result<String, String> {
         Some(finding) => Err(finding.to_string()),
         None if findings.is_empty() => Ok("clean".into()),
         None => {
-            let mistakes = findings.iter().filter(|finding| !finding.is_about_unwritten_part());
+            let mistakes = lint::mistakes(scenario).into_iter();
             let noun = if findings.len() == 1 { "warning" } else { "warnings" };
             Ok(mistakes.fold(format!("{} {noun}", findings.len()), |text, finding| {
                 format!("{text}\n{finding}")

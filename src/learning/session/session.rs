@@ -99,6 +99,7 @@ impl Session {
     /// # Errors
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, SessionError> {
+        let scenario = podlab_scenario::scenario::with_edits(scenario);
         let mut cluster = scenario.boot(seed)?;
         if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(SessionError::Manifest(refusal));

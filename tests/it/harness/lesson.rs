@@ -7,7 +7,7 @@ use podlab::scenario::{Run, Scenario, Size, catalog};
 use podlab::session::history::history;
 use podlab_app::why::Intended;
 use podlab_explain::diagnosis::{diagnose, unwell};
-use podlab_scenario::teaching::Teaching;
+use podlab_scenario::format::ScenarioSpec;
 
 use super::memo::Memo;
 
@@ -57,7 +57,7 @@ fn assert_why_is_content(run: &Run) {
     let found = unwell(run.cluster(), usize::MAX);
     let causes: Vec<_> =
         found.iter().map(|it| diagnose(run.cluster(), it).cause().finding.id).collect();
-    for reason in &Teaching::of(lesson).leaves {
+    for reason in &ScenarioSpec::of(lesson).leaves {
         assert!(causes.contains(&&**reason), "{} does not leave {reason}", lesson.name());
     }
 }

@@ -17,7 +17,6 @@ use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::lint::story::{typo, warning};
 use podlab_scenario::markdown::{Document, Node, prose};
 use podlab_scenario::script::only_looks;
-use podlab_scenario::teaching::Teaching;
 use podlab_scenario::{Command, Finding, Language, Run, RunError, Scenario};
 
 use trial::{Lack, Shell, Thing};
@@ -63,7 +62,7 @@ pub fn flaws(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<Flaw>, RunError>
     let mut flaws = typos(scenario);
     let commands = commands(scenario);
     // The tasks of an assessment have no order, and may have clusters of their own.
-    if commands.is_empty() || scenario.spec().assessment.is_some() {
+    if commands.is_empty() || ScenarioSpec::of(scenario).assessment.is_some() {
         return Ok(flaws);
     }
 
@@ -99,14 +98,16 @@ fn is_to_work(scenario: &Scenario, command: &WrittenCommand) -> bool {
         name.starts_with(char::is_alphabetic) && !name.ends_with(' ') && !name.contains('\n')
     });
     let has_gap = has_brackets || ["…", "...", "___"].iter().any(|gap| text.contains(gap));
-    !has_gap && !Teaching::of(scenario).is_meant_to_fail(command.step, text)
+    !has_gap && !ScenarioSpec::of(scenario).is_meant_to_fail(command.step, text)
 }
 
 /// The lesson at its start, after each entry of its first solution, and as each later step begins.
 fn moments(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<Run>, RunError> {
     let mut run = Run::open(Arc::clone(scenario), seed)?;
     let mut moments = vec![run.clone()];
-    for entry in scenario.spec().solutions.iter().take(1).flat_map(|solution| &solution.run) {
+    for entry in
+        ScenarioSpec::of(scenario).solutions.iter().take(1).flat_map(|solution| &solution.run)
+    {
         run.run_all([entry])?;
         moments.push(run.clone());
     }

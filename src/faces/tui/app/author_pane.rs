@@ -150,8 +150,7 @@ fn shown_goal(lesson: &Lesson) -> Option<usize> {
 
 fn worst_finding(scenario: &Scenario) -> Option<(String, Meaning)> {
     // The lesson is still being written, and rows are scarce.
-    let mut findings = lint(scenario);
-    findings.retain(|finding| !finding.is_about_unwritten_part());
+    let findings = lint::mistakes(scenario);
 
     let first = findings.iter().min_by_key(|finding| finding.severity)?;
     let meaning = if first.severity == Severity::Error { Meaning::Bad } else { Meaning::Warning };

@@ -8,6 +8,7 @@ use podlab_app::guidance::question::Verdict;
 use podlab_app::guidance::story::{Part, StepText};
 use podlab_app::guidance::{ending, question, story, unmet};
 use podlab_app::symbols::Meaning;
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::markdown::Node;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
@@ -120,7 +121,7 @@ impl Story<'_> {
 
     pub(super) fn need(&self) -> Need {
         let (context, lesson) = (self.context, self.lesson);
-        let step = lesson.scenario().spec().steps.get(lesson.shown());
+        let step = ScenarioSpec::of(lesson.scenario()).steps.get(lesson.shown());
         let step = step.map(|step| StepText::of(context, step));
 
         let mut text = step.as_ref().map_or_else(|| self.debrief(), |it| self.nodes(&it.opening()));
@@ -148,7 +149,7 @@ impl Story<'_> {
 
     fn add(&self, part: Part, story: &mut Draft) {
         let (context, lesson) = (self.context, self.lesson);
-        let spec = lesson.scenario().spec();
+        let spec = ScenarioSpec::of(lesson.scenario());
         let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
         match part {
@@ -314,7 +315,8 @@ impl Story<'_> {
 
     fn debrief(&self) -> Passage {
         let context = self.context;
-        let mut text = self.markdown(context.read(&self.lesson.scenario().spec().debrief));
+        let mut text =
+            self.markdown(context.read(&ScenarioSpec::of(self.lesson.scenario()).debrief));
 
         let deeds = ending::deeds(context);
         if !deeds.is_empty() {

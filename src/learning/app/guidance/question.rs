@@ -1,9 +1,10 @@
 //! The question of a step as this learner has it.
 
 use podlab_classroom::handout::is_withheld;
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::markdown::Node;
 use podlab_scenario::script::only_looks;
-use podlab_scenario::teaching::{self, Asked, Teaching};
+use podlab_scenario::teaching::{self, Asked};
 use podlab_scenario::{Lesson, LessonAction};
 
 use super::story_code::commands_in_block;
@@ -28,8 +29,11 @@ pub fn is_revealed(context: &Context<'_>, lesson: &Lesson, step: usize) -> bool 
 /// no goal that would wait for it.
 pub(super) fn awaits_trial(context: &Context<'_>, lesson: &Lesson) -> bool {
     let (scenario, shown) = (lesson.scenario(), lesson.shown());
-    let is_prediction = !Teaching::of(scenario).replies(shown).is_empty();
-    let step = scenario.spec().steps.get(shown).filter(|step| is_prediction && step.goal.is_none());
+    let is_prediction = ScenarioSpec::of(scenario).is_prediction(shown);
+    let step = ScenarioSpec::of(scenario)
+        .steps
+        .get(shown)
+        .filter(|step| is_prediction && step.goal.is_none());
     step.is_some_and(|step| story_commands::is_untried(context, step))
 }
 

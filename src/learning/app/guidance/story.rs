@@ -3,9 +3,8 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use podlab_scenario::format::{ScenarioSpec, Step};
 use podlab_scenario::markdown::{Document, Node};
-use podlab_scenario::spec::Step;
-use podlab_scenario::teaching::Teaching;
 use podlab_scenario::{GoalState, Lesson};
 
 use super::question;
@@ -116,7 +115,7 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
         parts.push(Part::Debrief);
     } else if !lesson.is_solved() && !lesson.is_behind() {
         // Beside a goal that is reached, "That won't solve it" would be false.
-        let known = &lesson.scenario().spec().wrong;
+        let known = &ScenarioSpec::of(lesson.scenario()).wrong;
         // What was done in an earlier step was no try at this one.
         let since = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
         let present = lesson.mistakes().filter(|(_, it)| it.is_present && Some(it.at) > since);
@@ -128,9 +127,9 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
 }
 
 fn parts_of_step(context: &Context<'_>, lesson: &Lesson, step: usize) -> Vec<Part> {
-    let has_question = lesson.scenario().spec().steps[step].predict.is_some();
+    let has_question = ScenarioSpec::of(lesson.scenario()).steps[step].predict.is_some();
     let is_open = step == lesson.shown() && lesson.shown_question().is_some();
-    let is_late = !Teaching::of(lesson.scenario()).replies(step).is_empty()
+    let is_late = ScenarioSpec::of(lesson.scenario()).is_prediction(step)
         && question::is_revealed(context, lesson, step);
     let verdict = (has_question && !is_open).then_some(Part::Verdict { step, is_late });
 

@@ -4,10 +4,9 @@ use std::sync::Arc;
 
 use podlab_engine::{SimTime, Sort};
 use podlab_scenario::LessonAction;
+use podlab_scenario::format::{ScenarioSpec, Step};
 use podlab_scenario::markdown::{Document, Node};
 use podlab_scenario::script::only_looks;
-use podlab_scenario::spec::Step;
-use podlab_scenario::teaching::Teaching;
 use podlab_session::Session;
 use podlab_terminal::{Command, Terminal};
 
@@ -79,8 +78,10 @@ pub fn keeps_step(context: &Context<'_>) -> bool {
         return false;
     }
 
-    let commands =
-        commands_in(&texts_of(context, &lesson.scenario().spec().steps[..=lesson.current()]));
+    let commands = commands_in(&texts_of(
+        context,
+        &ScenarioSpec::of(lesson.scenario()).steps[..=lesson.current()],
+    ));
     if lesson.current() + 1 < lesson.steps().len() {
         return !commands.is_empty();
     }
@@ -125,7 +126,7 @@ pub(super) fn is_untried(context: &Context<'_>, step: &Step) -> bool {
 
 pub(super) fn is_meant_to_fail(context: &Context<'_>, line: &str) -> bool {
     let lesson = context.session().map(Session::lesson);
-    lesson.is_some_and(|it| Teaching::of(it.scenario()).is_meant_to_fail(it.shown(), line))
+    lesson.is_some_and(|it| ScenarioSpec::of(it.scenario()).is_meant_to_fail(it.shown(), line))
 }
 
 fn present_host(context: &Context<'_>) -> Option<String> {
@@ -153,11 +154,11 @@ fn for_node(context: &Context<'_>, host: &str) -> Vec<String> {
 fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
     let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
     let Some(state) = lesson.steps().get(lesson.shown()) else { return Vec::new() };
-    if Teaching::of(lesson.scenario()).is_unaided(lesson.shown()) {
+    if ScenarioSpec::of(lesson.scenario()).is_unaided(lesson.shown()) {
         return Vec::new();
     }
 
-    let steps = &lesson.scenario().spec().steps[..=lesson.shown()];
+    let steps = &ScenarioSpec::of(lesson.scenario()).steps[..=lesson.shown()];
     let mut texts = texts_of(context, steps);
     if lesson.shown_question().is_some() && !lesson.is_behind() {
         texts[lesson.shown()] = text_of(&StepText::of(context, &steps[lesson.shown()]).opening());
@@ -299,14 +300,14 @@ fn entered_in_step(context: &Context<'_>) -> Vec<Entered> {
 fn entered_since(context: &Context<'_>, since: SimTime, first_step: usize) -> Vec<Entered> {
     let Some(active) = context.active else { return Vec::new() };
     let lesson = active.session.lesson();
-    let teaching = Teaching::of(lesson.scenario());
+    let spec = ScenarioSpec::of(lesson.scenario());
 
     let mut entered = Vec::new();
     for terminal in active.screens() {
         for command in terminal.commands().iter().filter(|it| it.started_at >= since) {
             let at = command.started_at;
-            let is_meant = (first_step..=lesson.shown())
-                .any(|it| teaching.is_meant_to_fail(it, &command.line));
+            let is_meant =
+                (first_step..=lesson.shown()).any(|it| spec.is_meant_to_fail(it, &command.line));
 
             let lines = Vec::from_iter(statements::joined_lines(&command.line));
             let has_failed =
@@ -402,7 +403,8 @@ pub fn has_run(context: &Context<'_>, command: &str) -> bool {
     let is_it = |line: &str| command_line::is_same(line, &first);
     let has_worked = |it: &Entered| !it.has_failed && is_it(&it.line);
     let lesson = active.session.lesson();
-    let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
+    let so_far =
+        ScenarioSpec::of(lesson.scenario()).steps.get(..=lesson.shown()).unwrap_or_default();
     if commands_in(&texts_of(context, so_far))
         .iter()
         .any(|it| it.on_node.is_empty() && is_it(&it.line))

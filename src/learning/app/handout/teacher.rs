@@ -3,7 +3,7 @@
 use podlab_engine::SimDuration;
 use podlab_scenario::format::{self, WAIT_FOR_STEP};
 use podlab_scenario::spec::{Hint, ScenarioSpec, Step};
-use podlab_scenario::teaching::{Asked, Teaching};
+use podlab_scenario::teaching::Asked;
 use podlab_scenario::typed_solution::typed;
 use podlab_scenario::{Command, GoalState, notes};
 
@@ -40,7 +40,10 @@ impl<'n> Notes<'n> {
 
     /// What whoever chooses this wrong option has misunderstood.
     pub(super) fn reply(self, step: usize, option: usize) -> String {
-        let reply = Teaching::of(self.walk.run.scenario()).replies(step).get(option);
+        let reply = format::ScenarioSpec::of(self.walk.run.scenario())
+            .options(step)
+            .get(option)
+            .map(|it| &it.reply);
         let reply = reply.filter(|reply| !reply.is_empty());
         reply.map_or_else(String::new, |it| format!("<small>{}</small>", self.writer.inline(it)))
     }

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
@@ -55,7 +56,7 @@ pub enum Part {
 
 /// The parts of the story so far, in order.
 pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
-    let spec = lesson.scenario().spec();
+    let spec = ScenarioSpec::of(lesson.scenario());
     let mut parts = vec![Part::Title];
     if let Some(assessment) = lesson.assessment() {
         parts.push(Part::HandIn);
@@ -109,7 +110,7 @@ fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<
     match part {
         story::Part::Step { step } => {
             let is_reached = step < lesson.current() && !lesson.is_skipped(step);
-            let has_question = lesson.scenario().spec().steps[step].predict.is_some();
+            let has_question = ScenarioSpec::of(lesson.scenario()).steps[step].predict.is_some();
             let mut parts = vec![Part::Step(step)];
             parts.extend(is_reached.then_some(Part::Reached(step)));
             parts.extend(task(step).filter(|_| !has_question));
@@ -132,7 +133,7 @@ fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<
 }
 
 pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> {
-    let spec = lesson.scenario().spec();
+    let spec = ScenarioSpec::of(lesson.scenario());
 
     let session = context.session().expect("a lesson is open");
 
@@ -298,7 +299,7 @@ fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Asked<'l
 }
 
 fn goal_title<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Option<&'l str> {
-    Some(context.read(&lesson.scenario().spec().steps[step].goal.as_ref()?.title))
+    Some(context.read(&ScenarioSpec::of(lesson.scenario()).steps[step].goal.as_ref()?.title))
 }
 
 /// The text `id` with the title of the step's goal; nothing for a step without one.

@@ -1,6 +1,7 @@
 //! The story of a lesson as a document: the shown step with its question, hints and warnings, and at
 //! the end the debrief. Earlier steps are folded away above it.
 
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
@@ -60,7 +61,7 @@ pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
     Document {
         key: format!("step {shown}"),
         label: Vec::from_iter(chapter.into_iter().chain(place)).join(" · "),
-        title: context.read(&lesson.scenario().spec().title).to_owned(),
+        title: context.read(&ScenarioSpec::of(lesson.scenario()).title).to_owned(),
         back: None,
         nodes,
     }
@@ -75,7 +76,7 @@ struct Story<'s> {
 impl Story<'_> {
     fn part(&mut self, part: Part) -> Vec<Node> {
         let (context, lesson) = (self.context, self.lesson);
-        let spec = lesson.scenario().spec();
+        let spec = ScenarioSpec::of(lesson.scenario());
         let asked = |step| question::asked(context, lesson, step);
         let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
@@ -149,7 +150,8 @@ impl Story<'_> {
 
     fn debrief(&mut self) -> Vec<Node> {
         let context = self.context;
-        let mut nodes = self.reader.read(context.read(&self.lesson.scenario().spec().debrief));
+        let mut nodes =
+            self.reader.read(context.read(&ScenarioSpec::of(self.lesson.scenario()).debrief));
 
         let deeds = ending::deeds(context);
         if !deeds.is_empty() {

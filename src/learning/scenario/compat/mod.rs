@@ -1,9 +1,11 @@
 //! What earlier releases exported, and how it is made from today's types.
 
+pub(crate) mod edits;
 pub(crate) mod errata;
 pub mod spec;
 pub(crate) mod timeline;
 
+use crate::lint::finding::{Finding, MISSING_TRANSLATIONS, NO_PARTS};
 use crate::load_failure::LoadFailure;
 
 /// Why a text is no scenario.
@@ -34,5 +36,23 @@ impl crate::Scenario {
     #[deprecated(note = "renamed to `image_catalogue`")]
     pub fn catalogue(&self) -> Result<std::sync::Arc<podlab_machine::Catalogue>, String> {
         self.image_catalogue()
+    }
+}
+
+/// The type cannot get a field for its kind, so only its message tells. podlab itself asks
+/// [`mistakes`](crate::lint::mistakes).
+impl Finding {
+    #[must_use]
+    pub fn is_about_translations(&self) -> bool {
+        self.message.starts_with(MISSING_TRANSLATIONS)
+    }
+
+    /// Whether it only says that a part is not written yet: translations, the parts of a goal,
+    /// hints, solutions, wrong answers, the debrief.
+    #[must_use]
+    pub fn is_about_unwritten_part(&self) -> bool {
+        self.is_about_translations()
+            || self.message.starts_with(NO_PARTS)
+            || self.is_about_outline()
     }
 }

@@ -1,8 +1,8 @@
 //! The types in which podlab 0.3 exported a scenario. They cannot get a field, so the format is
 //! defined in [`format`](mod@crate::format), which also says what each field means.
 //!
-//! A program may edit [`Scenario::file`](crate::Scenario::file) before it plays the scenario. For
-//! that to have its effect, podlab too reads the fields of these types from there.
+//! A program may edit [`Scenario::file`](crate::Scenario::file) before it plays the scenario. When a
+//! run opens, those edits are carried over to today's types.
 
 use std::collections::BTreeMap;
 

@@ -161,7 +161,7 @@ impl Course {
 mod tests {
     use super::*;
     use crate::catalog;
-    use crate::teaching::Teaching;
+    use crate::format::ScenarioSpec;
 
     #[test]
     fn the_course_has_every_lesson_once() {
@@ -179,7 +179,7 @@ mod tests {
         let course = Course::get();
         let mut taught: Vec<&str> = Vec::new();
         for lesson in catalog::all().unwrap() {
-            for name in &Teaching::of(&lesson).teaches {
+            for name in &ScenarioSpec::of(&lesson).teaches {
                 let concept = course.concept(name).unwrap();
                 assert!(!taught.contains(&name.as_str()), "{name}");
                 assert!(concept.needs.iter().all(|need| taught.contains(&need.as_str())), "{name}");

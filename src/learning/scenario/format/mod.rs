@@ -180,7 +180,8 @@ pub struct ScenarioSpec {
 }
 
 impl ScenarioSpec {
-    /// All that the file of a scenario says. For the scenario of a host, that is the whole exam.
+    /// All that the file of a scenario says, and once a run has opened, what a program has edited. For
+    /// the scenario of a host, that is the whole exam.
     #[must_use]
     pub fn of(scenario: &Scenario) -> &Self {
         &scenario.format

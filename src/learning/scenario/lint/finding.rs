@@ -26,25 +26,16 @@ pub struct Finding {
     pub hint: Option<String>,
 }
 
-pub(super) const MISSING_TRANSLATIONS: &str = "missing translations";
-pub(super) const NO_PARTS: &str = "a learner is not told";
+pub(crate) const MISSING_TRANSLATIONS: &str = "missing translations";
+pub(crate) const NO_PARTS: &str = "a learner is not told";
 
 impl Finding {
-    #[must_use]
-    pub fn is_about_translations(&self) -> bool {
-        self.message.starts_with(MISSING_TRANSLATIONS)
-    }
-
-    /// Whether it only says that a part is not written yet: translations, the parts of a goal,
-    /// hints, solutions, wrong answers, the debrief.
-    #[must_use]
-    pub fn is_about_unwritten_part(&self) -> bool {
-        let list = self
-            .path
-            .trim_end_matches(|letter: char| letter.is_ascii_digit() || "[]".contains(letter));
-        self.is_about_translations()
-            || self.message.starts_with(NO_PARTS)
-            || matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
+    /// Whether it is about a list as a whole, or a step as a whole: that is where hints, solutions,
+    /// wrong answers and the debrief are found missing.
+    pub(crate) fn is_about_outline(&self) -> bool {
+        let is_of_index = |letter: char| letter.is_ascii_digit() || "[]".contains(letter);
+        let list = self.path.trim_end_matches(is_of_index);
+        matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
     }
 
     /// About a line of a file that is no scenario itself.

@@ -61,7 +61,7 @@ impl Lint<'_> {
 
     fn conditions(&mut self, goal: &str, expr: &str) {
         let count = breakdown::conditions(expr).len();
-        if count > 1 {
+        if count > 1 && self.stage == super::Stage::Finished {
             let message = format!("{NO_PARTS} which of these {count} conditions fails");
             let hint = "write them as `parts`, each with an `expr` and an `unmet`".to_owned();
             self.warning(&format!("{goal}/expr"), message, hint);

@@ -58,11 +58,19 @@ const HINTS: usize = 3;
 const DEFINITIONS: [&str; 8] =
     ["cluster", "manifests", "images", "snapshot", "files", "timeline", "solutions", "wrong"];
 
+/// Whether the parts that an author usually writes last are asked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    Draft,
+    Finished,
+}
+
 /// One run of the checks, with its findings so far.
 struct Lint<'s> {
     scenario: &'s Scenario,
     /// What could not be read of its file. A check that depends on that is left out.
     gaps: &'s Gaps,
+    stage: Stage,
     findings: Vec<Finding>,
     /// The pointer of each text, with its languages.
     text_languages: Vec<(String, Vec<LanguageTag>)>,
@@ -88,14 +96,27 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     in_order(check(scenario, &Gaps::default()), &scenario.source)
 }
 
+/// Like [`lint`], without the findings that only say that a part is not written yet: translations,
+/// the parts of a goal, hints, solutions, wrong answers, the debrief.
+#[must_use]
+pub fn mistakes(scenario: &Scenario) -> Vec<Finding> {
+    let mut findings = check_at(Stage::Draft, scenario, &Gaps::default());
+    findings.retain(|finding| !finding.is_about_outline());
+    in_order(findings, &scenario.source)
+}
+
 fn check(scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
+    check_at(Stage::Finished, scenario, gaps)
+}
+
+fn check_at(stage: Stage, scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
     match scenario.pages() {
         Some(pages) if gaps.is_empty() => return crate::pages::lint(scenario, pages),
         Some(_) => return Vec::new(),
         None => {}
     }
 
-    let mut lint = Lint::new(scenario, gaps);
+    let mut lint = Lint { stage, ..Lint::new(scenario, gaps) };
     lint.metadata();
     lint.expressions();
     if is_stepless(scenario) {
@@ -112,7 +133,7 @@ fn check(scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
     lint.set_up();
 
     for host in (0..scenario.spec().steps.len()).filter_map(|step| scenario.host_scenario(step)) {
-        let mut own = Lint::new(host, gaps);
+        let mut own = Lint { stage, ..Lint::new(host, gaps) };
         own.set_up();
         // What the hosts share would be found once for each.
         own.findings.retain(|finding| !lint.findings.contains(finding));
@@ -146,7 +167,14 @@ pub fn is_valid_name(name: &str) -> bool {
 
 impl<'s> Lint<'s> {
     fn new(scenario: &'s Scenario, gaps: &'s Gaps) -> Self {
-        Self { scenario, gaps, findings: Vec::new(), text_languages: Vec::new(), prose: Vec::new() }
+        Self {
+            scenario,
+            gaps,
+            stage: Stage::Finished,
+            findings: Vec::new(),
+            text_languages: Vec::new(),
+            prose: Vec::new(),
+        }
     }
 
     /// Checks one cluster, with the commands and the goals that are meant for it.

@@ -6,10 +6,10 @@ use podlab_engine::SortedSet;
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
 use crate::experiment::is_to_solve;
+use crate::format::ScenarioSpec;
 use crate::language_tag::{LanguageTag, translation};
 use crate::notes;
 use crate::spec::Hint;
-use crate::teaching::Teaching;
 use crate::text::{Language, Text};
 
 use super::Lint;
@@ -44,7 +44,9 @@ impl Lint<'_> {
                 for (number, option) in predict.options.iter().enumerate() {
                     self.text(&format!("{at}/predict/options/{number}"), option, true);
                 }
-                for (number, reply) in Teaching::of(scenario).replies(index).iter().enumerate() {
+                for (number, reply) in
+                    ScenarioSpec::of(scenario).options(index).iter().map(|it| &it.reply).enumerate()
+                {
                     self.text(&format!("{at}/predict/options/{number}/reply"), reply, false);
                 }
             }
@@ -203,7 +205,9 @@ impl Lint<'_> {
         }
 
         let Some(first) = untranslated.into_iter().min_by_key(|at| self.place(at)) else { return };
-        self.warning(&first, format!("{MISSING_TRANSLATIONS}: {}", missing.join(", ")), None);
+        if self.stage == super::Stage::Finished {
+            self.warning(&first, format!("{MISSING_TRANSLATIONS}: {}", missing.join(", ")), None);
+        }
     }
 
     /// A language with the lines of the texts that lack it.

@@ -94,6 +94,7 @@ impl Run {
     /// # Errors
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, RunError> {
+        let scenario = crate::scenario::with_edits(scenario);
         let mut cluster = scenario.boot(seed)?;
         if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(RunError::Manifest(refusal));

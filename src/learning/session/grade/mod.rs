@@ -7,7 +7,8 @@ mod teachers_part;
 use podlab_engine::SimDuration;
 use podlab_scenario::class_exam::lacks_answers;
 use podlab_scenario::experiment::is_only_read;
-use podlab_scenario::teaching::{self, Teaching};
+use podlab_scenario::format::ScenarioSpec;
+use podlab_scenario::teaching::{self};
 use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
 use serde::{Deserialize, Serialize};
 
@@ -199,13 +200,13 @@ impl Grade {
             diverged_after_seconds: seconds,
             notes: notes.concat(),
             details: Some(Details {
-                title: session.scenario().spec().title.get(language).to_owned(),
+                title: ScenarioSpec::of(session.scenario()).title.get(language).to_owned(),
                 pass_mark: lesson.assessment().map(|assessment| assessment.pass_mark),
                 questions,
                 teachers_steps: teachers.steps,
                 teachers_wrong_answers,
                 recorded,
-                concepts: Teaching::of(session.scenario()).concepts().to_vec(),
+                concepts: ScenarioSpec::of(session.scenario()).concepts().to_vec(),
             }),
             ..Self::default()
         })
@@ -336,7 +337,7 @@ fn add_hints_and_questions(
     share: &TeachersShare,
     questions: &[QuestionGrade],
 ) {
-    for (index, step) in lesson.scenario().spec().steps.iter().enumerate() {
+    for (index, step) in ScenarioSpec::of(lesson.scenario()).steps.iter().enumerate() {
         let Some(goal) = goal_of_step(goals, index) else { return };
         // A rewind removes hints from the inputs; the class's server remembers them.
         let handed_out = class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len());

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use podlab_engine::Sort;
 use podlab_scenario::Scenario;
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::incident::IncidentName;
-use podlab_scenario::teaching::Teaching;
 
 use super::rows::{self, Row, row_title};
 use crate::context::Context;
@@ -53,9 +53,9 @@ fn score(fields: &[String], word: &str) -> Option<u32> {
 
 /// In lower case: what it teaches, its title and name, its summary, and its debrief.
 fn fields(context: &Context<'_>, lesson: &Scenario) -> [String; WEIGHTS.len()] {
-    let (spec, language) = (lesson.spec(), context.language());
+    let (spec, language) = (ScenarioSpec::of(lesson), context.language());
     let mut taught = Vec::new();
-    for name in &Teaching::of(lesson).teaches {
+    for name in &spec.teaches {
         taught.push(name.as_str());
         if let Some(concept) = context.course().concept(name) {
             taught.push(concept.title.get(language));
