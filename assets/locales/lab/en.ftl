@@ -23,6 +23,7 @@ lab-stopped-unnoticed = The Pod of { $name } there stops, but Kubernetes does no
 lab-runs-cut-off = The Pod of { $name } there keeps running, but no other machine can reach it.
 lab-name-server-stopped = A Pod of the cluster's DNS ran there, so name lookups can time out.
 lab-node-not-ready = The last heartbeat of { $node } is { $seconds } s old, so the node controller marks it NotReady (`node-monitor-grace-period`).
+lab-node-not-ready-late = The node controller marks { $node } NotReady, { $age } s after its last heartbeat. It waits { $seconds } s (`node-monitor-grace-period`), but a controller manager that takes over begins that wait anew.
 lab-node-reports-not-ready = The kubelet reports that { $node } is NotReady.
 lab-node-ready = The kubelet reports that { $node } is Ready again.
 lab-node-pressure = The kubelet of { $node } reports { $condition }.
@@ -39,6 +40,7 @@ lab-ended-by-kubelet = The kubelet ends a Pod of { $name } as { $reason }: { $me
 lab-created = The { $owner } creates a new Pod of { $name }.
 lab-not-created = { $by ->
     [server] The API server refuses a new Pod of { $name }: { $message }
+    [server-after-others] The API server accepts only some of the new Pods of { $name }, and refuses the next: { $message }
     *[controller] Its controller cannot create a new Pod of { $name }: { $message }
     }
 lab-not-replaced = The Pod { $name } is gone. It had no controller, so nothing replaces it.

@@ -13,6 +13,7 @@ lab-stopped-unnoticed = 那里的 { $name } Pod 停止了，但 Kubernetes 还�
 lab-runs-cut-off = 那里的 { $name } Pod 仍在运行，但其他机器都连不上它。
 lab-name-server-stopped = 集群 DNS 的一个 Pod 也在那里，所以名称查找可能逾时。
 lab-node-not-ready = { $node } 的最后一次心跳已是 { $seconds } 秒前，所以节点控制器把它标为 NotReady（`node-monitor-grace-period`）。
+lab-node-not-ready-late = 节点控制器在 { $node } 最后一次心跳的 { $age } 秒后把它标为 NotReady。它只等 { $seconds } 秒（`node-monitor-grace-period`），但接手的 controller manager 会重新开始计时。
 lab-node-reports-not-ready = kubelet 回报 { $node } 为 NotReady。
 lab-node-ready = kubelet 回报 { $node } 恢复 Ready。
 lab-node-pressure = { $node } 的 kubelet 回报 { $condition }。
@@ -29,6 +30,7 @@ lab-ended-by-kubelet = kubelet 以 { $reason } 为由结束 { $name } 的一个 
 lab-created = { $owner } 为 { $name } 创建新的 Pod。
 lab-not-created = { $by ->
     [server] API server 拒绝了 { $name } 的新 Pod：{ $message }
+    [server-after-others] API server 接受了 { $name } 的部分新 Pod，拒绝了下一个：{ $message }
     *[controller] 控制器无法创建 { $name } 的新 Pod：{ $message }
     }
 lab-not-replaced = Pod { $name } 不见了。它没有控制器，所以不会有替代的 Pod。

@@ -13,6 +13,7 @@ lab-stopped-unnoticed = 那裡的 { $name } Pod 停止了，但 Kubernetes 還�
 lab-runs-cut-off = 那裡的 { $name } Pod 仍在執行，但其他機器都連不到它。
 lab-name-server-stopped = 叢集 DNS 的一個 Pod 也在那裡，所以名稱查詢可能逾時。
 lab-node-not-ready = { $node } 的最後一次心跳已是 { $seconds } 秒前，所以節點控制器把它標為 NotReady（`node-monitor-grace-period`）。
+lab-node-not-ready-late = 節點控制器在 { $node } 最後一次心跳的 { $age } 秒後把它標為 NotReady。它只等 { $seconds } 秒（`node-monitor-grace-period`），但接手的 controller manager 會重新開始計時。
 lab-node-reports-not-ready = kubelet 回報 { $node } 為 NotReady。
 lab-node-ready = kubelet 回報 { $node } 恢復 Ready。
 lab-node-pressure = { $node } 的 kubelet 回報 { $condition }。
@@ -29,6 +30,7 @@ lab-ended-by-kubelet = kubelet 以 { $reason } 為由結束 { $name } 的一個 
 lab-created = { $owner } 為 { $name } 建立新的 Pod。
 lab-not-created = { $by ->
     [server] API server 拒絕了 { $name } 的新 Pod：{ $message }
+    [server-after-others] API server 接受了 { $name } 的部分新 Pod，拒絕了下一個：{ $message }
     *[controller] 控制器無法建立 { $name } 的新 Pod：{ $message }
     }
 lab-not-replaced = Pod { $name } 不見了。它沒有控制器，所以不會有替代的 Pod。

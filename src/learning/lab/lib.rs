@@ -24,10 +24,14 @@
 //! # Who else asks for an account
 //! | who | type | how it differs |
 //! |---|---|---|
-//! | `podlab run`, for a file with a timeline | [`Programme`] | Each entry is followed in two copies, one with it and one without. A [`Verdict`] compares the difference with the entry's `expect`. |
+//! | `podlab run`, for a file with a timeline | [`Programme`] | Each entry gets a *trial* in two copies, one with it and one without. A [`Verdict`] compares the difference with the entry's `expect`. |
 //! | the app | [`Follower`] | It watches the learner's own cluster, where any command may begin a failure. The latest one is its [`Trouble`], and [`Runs`] remembers the earlier ones. |
 //! | a goal that asks the cluster to survive | [`board::Board`] | It rehearses several failures, one after the other, while the lesson goes on. |
 //! | `podlab break --all` | [`production`] | It rehearses four everyday failures on each workload. |
+//!
+//! So two types run a copy: a rehearsal causes the failure itself, and a *twin* goes on as the
+//! original would. The twin without the failure is the *control*, and what happens there too is left
+//! out of the account. A watch and an account only observe, and the other types keep several of these.
 //!
 //! # The modules, lowest first
 //! | module | its job |
@@ -36,7 +40,8 @@
 //! | `account` | only reads a cluster, and tells what has happened, what it waits for and what it cost |
 //! | `watch` `rehearsal` | find the instant at which a failure strikes; cause one in a copy |
 //! | `verdict` `comparison` | compare a cost with what was expected, and with other costs |
-//! | [`production`] [`variant`] | give an application visitors; make a scenario of it as it is now |
+//! | [`production`] | gives an application visitors, and rehearses the everyday failures |
+//! | [`variant`] | makes a scenario of an application as it is now |
 //! | `experiment` `follower` [`board`] | the other callers, as in the table above |
 //!
 //! The tests need the texts and the command line, and are in `tests/it/lab`. Begin with

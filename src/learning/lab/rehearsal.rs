@@ -12,7 +12,7 @@ use crate::account::{Account, Action, Ending, Fact, Secrets, is_rolled_out, shor
 use crate::watch::Watch;
 
 /// podlab's own limit, for large clusters.
-pub(crate) const SIGNALS_MAX: u64 = 20_000_000;
+pub(crate) const STEPS_MAX: u64 = 20_000_000;
 /// Longer than the waits in a script that prepares a failure.
 pub(crate) const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
 /// For so long the script of a preparation waits for its rollout.
@@ -35,7 +35,7 @@ pub struct Rehearsal {
     span: SimDuration,
     started_at: SimTime,
     observed_next: SimTime,
-    last_signal: u64,
+    last_step: u64,
 }
 
 #[derive(Clone)]
@@ -61,7 +61,7 @@ pub enum LabError {
     NotRolledOut(Arc<str>),
     #[error("its preparation has not ended after {PREPARATION_MAX}")]
     NeverBegins,
-    #[error("the cluster is too large; podlab stops after {SIGNALS_MAX} steps of the simulation")]
+    #[error("the cluster is too large; podlab stops after {STEPS_MAX} steps of the simulation")]
     TooMuchWork,
 }
 
@@ -120,7 +120,7 @@ impl Rehearsal {
             span,
             started_at: cluster.now(),
             observed_next: cluster.now(),
-            last_signal: cluster.steps() + SIGNALS_MAX,
+            last_step: cluster.steps() + STEPS_MAX,
         }
     }
 
@@ -160,16 +160,16 @@ impl Rehearsal {
     /// # Errors
     /// When the failure or the protection cannot be applied.
     pub fn finish(&mut self) -> Result<Account, LabError> {
-        Ok(self.advance(u64::MAX)?.expect("without a limit of signals it runs to its end"))
+        Ok(self.advance(u64::MAX)?.expect("without a limit of steps it runs to its end"))
     }
 
-    /// Handles about this many signals, so that a screen can draw in between. Returns the account
+    /// Handles about this many steps of the simulation, so that a screen can draw in between. Returns the account
     /// once it has ended.
-    pub(crate) fn advance(&mut self, signals: u64) -> Result<Option<Account>, LabError> {
-        for _ in 0..signals {
+    pub(crate) fn advance(&mut self, steps: u64) -> Result<Option<Account>, LabError> {
+        for _ in 0..steps {
             if self.is_prepared() {
                 break;
-            } else if self.copy.steps() >= self.last_signal {
+            } else if self.copy.steps() >= self.last_step {
                 return Err(LabError::TooMuchWork);
             } else if self.copy.next_at().is_some_and(|next| next <= self.observed_next) {
                 self.copy.step();

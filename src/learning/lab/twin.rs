@@ -49,6 +49,8 @@ impl Twin {
         }
     }
 
+    /// `fault` in a script is one of podlab's own words. The script waits until somebody outside the
+    /// cluster has carried it out, which is the lesson if there is one.
     fn tick(&mut self) {
         let inputs = match &mut self.lesson {
             Some(lesson) => lesson.observe(&self.cluster),

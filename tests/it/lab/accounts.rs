@@ -174,9 +174,25 @@ fn a_failure_of_the_database_costs_orders_and_no_pages() {
     }
 }
 
-#[slow]
 #[test]
 fn the_static_pods_of_a_master_without_power_are_not_told_as_a_workload() {
-    let text = account_of("master-down", lab());
-    assert!(!text.contains("Pod of master"), "{text}");
+    let folder = tempfile::tempdir().unwrap();
+    let file = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: m}\nspec:\n  \
+        cluster: {controlPlanes: 3, nodes: 1}\n  timeline: [{at: 1s, break: master-down}]\n";
+    std::fs::write(folder.path().join("m.yaml"), file).unwrap();
+
+    let (_, text) = crate::harness::podlab(folder.path(), "run m.yaml");
+    assert!(text.contains("loses power") && !text.contains("SIGTERM"), "{text}");
+    assert!(!text.contains("Pod of"), "{text}");
+}
+
+#[slow]
+#[test]
+fn a_dead_master_that_had_the_controller_manager_is_noticed_later_than_other_nodes() {
+    let folder = tempfile::tempdir().unwrap();
+    let (_, text) = crate::harness::podlab(folder.path(), "break master-down master-1");
+    let text = Vec::from_iter(text.split_whitespace()).join(" ");
+
+    assert!(text.contains("takes over its lease") && !text.contains("Pod of master"), "{text}");
+    assert!(text.contains("s after its last heartbeat") && !text.contains("is 50 s old"), "{text}");
 }

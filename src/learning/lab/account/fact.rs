@@ -33,6 +33,7 @@ podlab_explain::messages! {
         "lab-runs-cut-off" => RunsCutOff { name: Name },
         "lab-name-server-stopped" => NameServerStopped {},
         "lab-node-not-ready" => NodeNotReady { node: Name, seconds: u64 },
+        "lab-node-not-ready-late" => NodeNotReadyLate { node: Name, age: u64, seconds: u64 },
         "lab-node-reports-not-ready" => NodeReportsNotReady { node: Name },
         "lab-node-ready" => NodeReady { node: Name },
         "lab-node-pressure" => NodePressure { node: Name, condition: &'static str },
@@ -171,6 +172,10 @@ impl Fact {
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::NotCreated { name, .. }, Self::NotCreated { name: other, .. }) => name == other,
+            (
+                Self::NodeNotReady { node, .. } | Self::NodeNotReadyLate { node, .. },
+                Self::NodeNotReady { node: other, .. } | Self::NodeNotReadyLate { node: other, .. },
+            ) => node == other,
             (
                 Self::NoEndpoints { service } | Self::OtherWithoutEndpoints { service },
                 Self::NoEndpoints { service: other }

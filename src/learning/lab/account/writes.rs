@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
-use podlab_engine::SimTime;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apps::Deployment;
+use podlab_model::coordination::Lease;
 use podlab_model::core::{ContainerStatus, Event, Node};
 use podlab_model::node::NodeExt;
+use podlab_model::time::sim_time;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::failure::{unkept_data, workload_of};
 
@@ -30,7 +32,7 @@ pub(super) fn tell(cluster: &Cluster, write: &Write, objects: &Objects, chronicl
         tell_event(at, event, objects, chronicle);
     } else if let Some(old) = old {
         let fact = match (object.kind(), new) {
-            (Kind::Node, Some(new)) => of_node(old, new),
+            (Kind::Node, Some(new)) => of_node(cluster, at, old, new),
             (Kind::Deployment, Some(new)) => of_deployment(old, new),
             (Kind::EndpointSlice, Some(new)) => of_endpoints(old, new, objects, chronicle),
             (Kind::PersistentVolumeClaim | Kind::PersistentVolume, _) => {
@@ -151,9 +153,13 @@ fn tell_event(at: SimTime, event: &Event, objects: &Objects, chronicle: &mut Chr
                 .rsplit_once('-')
                 .filter(|_| kind == Some("ReplicaSet"))
                 .map_or(name, |it| it.0);
-            let (by, error) = text
-                .split_once(" is forbidden: ")
-                .map_or(("controller", text), |(_, error)| ("server", error));
+            let has_created = chronicle
+                .has_told(|it| matches!(it, Fact::Created { name: own, .. } if **own == *name));
+            let (by, error) = match text.split_once(" is forbidden: ") {
+                Some((_, error)) if has_created => ("server-after-others", error),
+                Some((_, error)) => ("server", error),
+                None => ("controller", text),
+            };
             let message = quotation(error);
             chronicle.tell(at, Fact::NotCreated { name: name.into(), by, message });
         }
@@ -201,7 +207,24 @@ fn of_deployment(old: &Object, new: &Object) -> Option<Fact> {
         .then(|| Fact::Recreates { name: new.name().into() })
 }
 
-fn of_node(old: &Object, new: &Object) -> Option<Fact> {
+/// The node controller has given a silent node up.
+fn of_silence(cluster: &Cluster, at: SimTime, node: Arc<str>) -> Fact {
+    /// It looks at the nodes every five seconds, and may just have missed one look.
+    const LATENESS_MAX: SimDuration = SimDuration::from_secs(10);
+
+    let lease = cluster.object(&ObjectKey::new(Kind::Lease, "kube-node-lease", &*node));
+    let renewed =
+        lease.and_then(|it| Some(it.get::<Lease>()?.spec.as_ref()?.renew_time.as_ref()?.0));
+    let seconds = MONITOR_GRACE.as_secs();
+    match renewed.map(|renewed| at.since(sim_time(renewed))) {
+        Some(age) if age > MONITOR_GRACE + LATENESS_MAX => {
+            Fact::NodeNotReadyLate { node, age: age.as_secs(), seconds }
+        }
+        _ => Fact::NodeNotReady { node, seconds },
+    }
+}
+
+fn of_node(cluster: &Cluster, at: SimTime, old: &Object, new: &Object) -> Option<Fact> {
     let node = new.name().into();
     let (old, new) = (old.get::<Node>()?, new.get::<Node>()?);
     let turned = |condition| {
@@ -212,7 +235,7 @@ fn of_node(old: &Object, new: &Object) -> Option<Fact> {
     match turned("Ready") {
         Some("True") => Some(Fact::NodeReady { node }),
         Some("False") => Some(Fact::NodeReportsNotReady { node }),
-        Some(_) => Some(Fact::NodeNotReady { node, seconds: MONITOR_GRACE.as_secs() }),
+        Some(_) => Some(of_silence(cluster, at, node)),
         None if new.is_unschedulable() && !old.is_unschedulable() => Some(Fact::Cordoned { node }),
         None => {
             let mut pressures = ["DiskPressure", "MemoryPressure", "PIDPressure"].into_iter();

@@ -19,11 +19,13 @@ use crate::verdict::{self, Verdict};
 pub use rules::Breach;
 
 /// So much is simulated at each observation of the lesson: some milliseconds of work.
-const SIGNALS_PER_OBSERVATION: u64 = 1_000;
+const STEPS_PER_OBSERVATION: u64 = 1_000;
 /// The copy gets this long to finish its rollouts.
 const SETTLING_MAX: SimDuration = SimDuration::from_secs(180);
 const SETTLING_STEP: SimDuration = SimDuration::from_secs(5);
 
+// A goal is judged in `podlab-scenario`, which this crate depends on and which therefore cannot call
+// it. It asks for the trait `Trials`, and finds the board here.
 inventory::submit!(LinkedTrials(Board::begin));
 
 #[derive(Clone)]
@@ -44,6 +46,7 @@ enum Phase {
     Over,
 }
 
+/// The result of one failure of a board.
 pub struct Tried {
     pub plan: Arc<Plan>,
     pub account: Account,
@@ -114,7 +117,7 @@ impl Board {
         let result = match running {
             Err(error) => Err(error),
             Ok((plan, mut rehearsal)) => {
-                let progress = rehearsal.advance(SIGNALS_PER_OBSERVATION);
+                let progress = rehearsal.advance(STEPS_PER_OBSERVATION);
 
                 // A script that the learner has left running runs in the copy too.
                 let breach = rules::quota_breach(&scenario, rehearsal.cluster());

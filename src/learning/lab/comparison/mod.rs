@@ -104,10 +104,10 @@ impl Comparison {
         self
     }
 
-    /// Handles about this many signals of the next series.
-    pub fn advance(&mut self, signals: u64) {
+    /// Handles about this many steps of the simulation of the next series.
+    pub fn advance(&mut self, steps: u64) {
         if let Some(series) = self.open_series().next() {
-            series.advance(signals);
+            series.advance(steps);
         }
     }
 

@@ -117,28 +117,28 @@ impl Series {
         }
     }
 
-    /// Handles about this many signals.
-    pub(super) fn advance(&mut self, signals: u64) {
-        self.result = match self.work(signals) {
+    /// Handles about this many steps of the simulation.
+    pub(super) fn advance(&mut self, steps: u64) {
+        self.result = match self.work(steps) {
             Ok(()) if self.outcomes.len() < DELAYS.len() => return,
             result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),
         };
         (self.prepared, self.running) = (None, None);
     }
 
-    fn work(&mut self, signals: u64) -> Result<(), LabError> {
+    fn work(&mut self, steps: u64) -> Result<(), LabError> {
         let prepared = match &mut self.prepared {
             Some(prepared) => prepared,
             None => self.prepared.insert(self.conditions.prepare(self.protection.as_ref())?.into()),
         };
         if !prepared.is_prepared() {
-            return prepared.advance(signals).map(drop);
+            return prepared.advance(steps).map(drop);
         }
 
         let cure = self.protection.as_ref().filter(|it| it.after.is_some());
         let delay = DELAYS[self.outcomes.len()];
         let running = self.running.get_or_insert_with(|| prepared.striking(delay, cure).into());
-        if let Some(account) = running.advance(signals)? {
+        if let Some(account) = running.advance(steps)? {
             self.outcomes.push(account.outcome());
             self.running = None;
         }

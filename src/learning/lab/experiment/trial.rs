@@ -1,4 +1,9 @@
 //! One entry of an experiment, followed in a copy of the cluster in which no later failure happens.
+//!
+//! A timeline is played by a [`Lesson`], also where the file has no steps. Its [`Schedule`] has a
+//! [`Cue`] for each entry, whose [`Deed`] is a failure, a fault or a command, and it keeps the cluster
+//! of the instant before. A trial runs two copies of that, one for each [`Side`]: with the entry,
+//! and without it.
 
 use std::sync::Arc;
 
@@ -8,9 +13,10 @@ use podlab_engine::journal::Entry;
 use podlab_scenario::Lesson;
 use podlab_scenario::failure::Repair;
 use podlab_scenario::schedule::{Cue, Deed, Schedule, Side};
+use podlab_scenario::script::Effect;
 
 use crate::account::{Action, Ending, Fact, Secrets, shortened};
-use crate::rehearsal::{LabError, PREPARATION_MAX, SIGNALS_MAX};
+use crate::rehearsal::{LabError, PREPARATION_MAX, STEPS_MAX};
 use crate::twin::Twin;
 use crate::watch::Watch;
 
@@ -23,7 +29,7 @@ pub(super) struct Trial {
     /// What its commands have printed, if it is no failure of the lab.
     pub(super) output: String,
     started_at: SimTime,
-    last_signal: u64,
+    last_step: u64,
     /// How many cues of the copy have been looked at.
     cues_seen: usize,
     /// Whether its commands are still to be checked for errors.
@@ -60,7 +66,7 @@ impl Trial {
             repaired_at: None,
             output: String::new(),
             started_at,
-            last_signal: before.steps() + SIGNALS_MAX,
+            last_step: before.steps() + STEPS_MAX,
             cues_seen: cue + 1,
             twin,
         }))
@@ -115,6 +121,7 @@ impl Trial {
 
         for Cue { at, deed, .. } in &schedule.cues()[seen..self.cues_seen] {
             if let Deed::Change(commands) = deed
+                && commands.iter().any(|it| Effect::of(it) == Effect::Change)
                 && let Some(account) = self.watch.account_mut().filter(|it| it.is_unwell())
             {
                 let fact = Fact::ScenarioCommand { command: shortened(&commands.join("; ")) };
@@ -128,7 +135,7 @@ impl Trial {
         if let Some(error) = self.watch.refusal().or(self.watch.late_refusal.as_deref()) {
             return Err(LabError::Refused(error.to_owned()));
         }
-        if cluster.steps() >= self.last_signal {
+        if cluster.steps() >= self.last_step {
             return Err(LabError::TooMuchWork);
         }
         let Some(account) = self.watch.account_mut() else {

@@ -189,10 +189,10 @@ impl Follower {
         }
     }
 
-    /// Handles about this many signals of the comparison.
-    pub fn compare(&mut self, signals: u64) {
+    /// Handles about this many steps of the simulation of the comparison.
+    pub fn compare(&mut self, steps: u64) {
         if let Some(Trouble { comparison: Some(comparison), .. }) = &mut self.state.trouble {
-            comparison.advance(signals);
+            comparison.advance(steps);
         }
     }
 

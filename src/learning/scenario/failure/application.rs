@@ -1,7 +1,7 @@
 //! Tells the objects of an application from those that came with the cluster.
 
 use podlab_cluster::{Cluster, is_system_namespace};
-use podlab_model::{Meta, Object, Pod};
+use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::site::workload_of;
 
@@ -24,6 +24,9 @@ pub fn is_installed(object: &Object) -> bool {
 /// The same for a Pod, which is judged by its workload.
 #[must_use]
 pub fn is_pod_of_application(cluster: &Cluster, pod: &Pod) -> bool {
+    // The Pods of the control plane are static, and the owner of those is their Node.
     !is_system_namespace(pod.metadata.namespace())
-        || cluster.object(&workload_of(pod)).is_some_and(|it| is_of_application(&it))
+        || cluster
+            .object(&workload_of(pod))
+            .is_some_and(|it| is_installed(&it) && it.kind() != Kind::Node)
 }
