@@ -4,7 +4,7 @@ use podlab::cluster::{Cluster, Fault, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::LoadSpec;
 
-use crate::harness::{booted, kubectl, kubectl_ok, slow, wait};
+use crate::harness::{booted, kubectl, kubectl_ok, wait};
 
 /// Starts an in-cluster client that sends 20 requests per second to the Service `web`.
 fn start_load(cluster: &mut Cluster) {
@@ -26,7 +26,6 @@ fn count_running(text: &str) -> usize {
     text.lines().filter(|line| line.contains("1/1") && line.contains("Running")).count()
 }
 
-#[slow]
 #[test]
 fn two_of_three_masters_are_enough_and_one_is_not() {
     let mut cluster = booted(3, 2, 25);
