@@ -53,12 +53,14 @@ pub fn teach(
         let ids: Vec<AttemptId> =
             serde_json::from_str(&listed).context("this is no class of podlab")?;
         runtime.block_on(export(&client, &secret, &ids, folder))?;
-        writeln!(
-            out,
-            "{} attempts are in {1}; `podlab grade {1}` grades them",
-            ids.len(),
-            folder.display()
-        )?;
+        let folder = folder.display();
+        match ids.len() {
+            1 => writeln!(out, "1 attempt is in {folder}; `podlab grade {folder}` grades it")?,
+            count => writeln!(
+                out,
+                "{count} attempts are in {folder}; `podlab grade {folder}` grades them"
+            )?,
+        }
         return Ok(0);
     }
 
