@@ -35,15 +35,18 @@ impl DnsQuery {
             .iter()
             .filter_map(|name| options.value(name));
 
-        for arg in options.operands.iter().cloned().chain(types) {
+        // Only dig takes a type as an operand. To the others, `a` is a name.
+        let operands = options.operands.iter().map(|it| (it.clone(), tool_name == "dig"));
+        for (arg, may_be_type) in operands.chain(types.map(|it| (it, true))) {
             if let Some(address) = arg.strip_prefix('@') {
                 server = address.parse().ok().or(server);
                 continue;
             }
 
             match arg.as_str() {
-                "A" | "a" | "CNAME" | "cname" | "IN" => {}
                 option if option.starts_with('+') => {}
+                _ if !may_be_type => positional.push(arg),
+                "A" | "a" | "CNAME" | "cname" | "IN" => {}
                 "SRV" | "srv" => record = RecordType::Srv,
                 "AAAA" | "aaaa" => record = RecordType::Aaaa,
                 "PTR" | "ptr" => record = RecordType::Ptr,
