@@ -156,7 +156,12 @@ pub fn check_lint(scenario: &Scenario) -> Result<String, String> {
         None => {
             let mistakes = lint::mistakes(scenario).into_iter();
             let noun = if findings.len() == 1 { "warning" } else { "warnings" };
-            Ok(mistakes.fold(format!("{} {noun}", findings.len()), |text, finding| {
+            let hint = if mistakes.len() < findings.len() {
+                "; `podlab lint` shows what is not written yet"
+            } else {
+                ""
+            };
+            Ok(mistakes.fold(format!("{} {noun}{hint}", findings.len()), |text, finding| {
                 format!("{text}\n{finding}")
             }))
         }

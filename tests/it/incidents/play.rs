@@ -18,7 +18,7 @@ fn podlab_test_shows_the_proof_of_an_incident() {
             + password: walnut-harbour-41
       ok    symptom  most requests of the client "save" fail
       ok    cure  once they are undone, every user is served again
-      ok    lint  1 warning
+      ok    lint  1 warning; `podlab lint` shows what is not written yet
       ok    unsolved while nothing is done  still unsolved after 5m0s
       ok    solution undo-the-mistakes  solved in 43s
       ok    same seed, same history  908 events
