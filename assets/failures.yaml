@@ -719,7 +719,7 @@
   words: [full, No space left on device, expand, resize, pvc]
   target: claim
   say:
-    en: ${name} writes a file of ${claimMebibytes} MiB to the claim ${claim}, which is all that it holds.
+    en: ${name} writes a file of ${claimMebibytes} MiB to the claim ${claim}, which is all that it has room for.
     zh-Hant: ${name} 向 PVC ${claim} 寫入 ${claimMebibytes} MiB 的檔案，正好是它的全部容量。
     zh-Hans: ${name} 向 PVC ${claim} 写入 ${claimMebibytes} MiB 的文件，正好是它的全部容量。
   needs: [shell]

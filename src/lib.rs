@@ -9,13 +9,15 @@
 //!
 //! | subject | experiment | lesson | code | tests | page |
 //! |---|---|---|---|---|---|
-//! | a Pod stays Pending | `pending-pod` | `pending-cpu` | `components/scheduler/plugins`, `components/scheduler/failure.rs` | the unit tests beside the code | `scheduler.md` |
+//! | a Pod stays Pending | `pending-pod` | `pending-cpu` | `components/scheduler/plugins`, `components/scheduler/failure.rs`; its unit tests are in `components/scheduler/component/tests.rs` | `lab/catalogue.rs` | `scheduler.md` |
 //! | a Pod gets SIGTERM | `pod-shutdown` | `sigterm` | `components/kubelet/container/kill.rs`, `machine/kernel/signals.rs` | `node/hooks.rs`, `shell/pid_one.rs`, `lab/accounts.rs` | `termination.md` |
 //! | a Service finds its Pods | `broken-service` | `service` | `components/controllers/endpointslice`, `components/network/proxy` | `network/services.rs` | `network.md` |
 //! | a volume keeps or loses data | `lost-volume` | `volume` | `components/controllers/volume_binder`, `components/kubelet/volume`, `components/storage` | `volumes/survival.rs`, `volumes/attachments.rs` | `storage.md` |
 //! | a quota refuses a Pod | `full-quota` | `quota` | `api/apiserver/admission/resource_quota.rs` | `controllers/workloads.rs`, `controllers/quotas.rs` | `quotas.md` |
 //! | masters fail over | `master-failover` | `ha-masters` | `api/etcd/raft`, `api/client/leader_election.rs` | `ha.rs` | `failover.md` |
 //! | a node loses power | `bad-day` | `worker-dies` | `components/controllers/node_lifecycle`, `components/controllers/taint_eviction.rs` | `controllers/node_lifecycle.rs` | |
+//! | a workshop | | | `learning/classroom`, `faces/class_server` | `classroom` | |
+//! | writing a lesson | | | `learning/scenario` | `authoring` | |
 //!
 //! `cargo test` also runs each experiment against its expectations, in `tests/it/lab/experiments.rs`,
 //! and solves each lesson, in `tests/it/lessons.rs`. Only `cargo test-all` runs a test that is marked

@@ -16,6 +16,7 @@ lab-undone = You start the repair.
 lab-repaired = It is repaired with `{ $command }`.
 lab-held-up = It is held up by what was broken before.
 lab-was-off = { $node } has no power.
+lab-were-off = These machines have no power: { $nodes }.
 lab-was-cut-off = { $node } is cut off from the network.
 lab-command-failed = A command fails: { $error }
 
@@ -118,4 +119,4 @@ lab-waits-for-disk = The disk is still attached to another node. Kubernetes wait
 lab-waits-for-lease = Another master waits for the old leader's lease to run out (`leader-elect-lease-duration`).
 lab-waits-for-commands = The commands of the failure still run.
 lab-waits-for-recovery = podlab watches whether this recovers by itself.
-lab-waits-for-more = All is well at the moment. podlab watches whether it stays so.
+lab-waits-for-more = The failure does no harm of its own at the moment. podlab watches whether that stays so.

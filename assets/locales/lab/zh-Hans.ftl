@@ -6,6 +6,7 @@ lab-undone = 你开始修复。
 lab-repaired = 用 `{ $command }` 修复。
 lab-held-up = 之前就有的问题挡住了它。
 lab-was-off = { $node } 没有电。
+lab-were-off = 这些机器没有电：{ $nodes }。
 lab-was-cut-off = { $node } 的网络已中断。
 lab-command-failed = 一个命令失败了：{ $error }
 
@@ -102,4 +103,4 @@ lab-waits-for-disk = 磁盘仍连接在另一个节点上。Kubernetes 要等六
 lab-waits-for-lease = 另一台 master 正在等旧 leader 的租约到期（`leader-elect-lease-duration`）。
 lab-waits-for-commands = 故障的命令仍在运行。
 lab-waits-for-recovery = podlab 正在观察它是否会自行恢复。
-lab-waits-for-more = 目前一切正常。podlab 正在观察是否会维持下去。
+lab-waits-for-more = 这个故障目前没有造成损害。podlab 正在观察是否会维持下去。

@@ -6,6 +6,7 @@ lab-undone = 你開始修復。
 lab-repaired = 以 `{ $command }` 修復。
 lab-held-up = 之前就有的問題擋住了它。
 lab-was-off = { $node } 沒有電。
+lab-were-off = 這些機器沒有電：{ $nodes }。
 lab-was-cut-off = { $node } 的網路已中斷。
 lab-command-failed = 一個指令失敗了：{ $error }
 
@@ -102,4 +103,4 @@ lab-waits-for-disk = 磁碟仍連接在另一個節點上。Kubernetes 要等六
 lab-waits-for-lease = 另一台 master 正在等舊 leader 的租約到期（`leader-elect-lease-duration`）。
 lab-waits-for-commands = 故障的指令仍在執行。
 lab-waits-for-recovery = podlab 正在觀察它是否會自行恢復。
-lab-waits-for-more = 目前一切正常。podlab 正在觀察是否會維持下去。
+lab-waits-for-more = 這個故障目前沒有造成損害。podlab 正在觀察是否會維持下去。

@@ -1,4 +1,8 @@
 //! What happens to any application in production, tried on each of its workloads.
+//!
+//! A [`Site`] is where a failure can strike: a Pod with its workload, Service, claim and node. A
+//! [`Survey`] lists the sites of a cluster. The *entrances* of an application are the Services that
+//! are reached from outside, such as those behind an Ingress.
 
 use std::sync::Arc;
 
@@ -44,8 +48,9 @@ pub fn try_all(
 #[must_use]
 pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
     let service = site.service_key();
-    // Nobody calls such a workload, and what its neighbours lose says nothing about it.
-    if !cluster.loads().is_empty() || site.focus().is_some() && service.is_none() {
+    // Nobody calls a workload without a Service, and what its neighbours lose says nothing about it.
+    let is_never_called = site.focus().is_some() && service.is_none();
+    if !cluster.loads().is_empty() || is_never_called {
         return cluster.clone();
     }
 

@@ -1,4 +1,7 @@
 //! A copy of a cluster that runs on by itself, a little behind or beside the original.
+//!
+//! The cluster alone would not go on as the original does, because a scenario's timeline is played
+//! from outside it, by the [`Lesson`]. So a twin has a copy of that too, and the learner's inputs.
 
 use std::collections::VecDeque;
 
@@ -49,7 +52,7 @@ impl Twin {
         }
     }
 
-    /// `fault` in a script is one of podlab's own words. The script waits until somebody outside the
+    /// `fault` in a script is a command that only podlab has. The script waits until somebody outside the
     /// cluster has carried it out, which is the lesson if there is one.
     fn tick(&mut self) {
         let inputs = match &mut self.lesson {

@@ -1,5 +1,6 @@
-//! A scenario anew, with the application as it is now: for another number of masters, or as the file
-//! of an experiment.
+//! Writes a scenario that has the application as it is now, with all that the learner has changed.
+//!
+//! A comparison needs one to try another number of masters, and `save` needs one as an experiment's file.
 
 use std::sync::Arc;
 

@@ -153,3 +153,58 @@ fn a_rollout_that_stops_the_only_pod_first_is_offered_max_unavailable_zero() {
     let output = broken("image-pull --from", &deployment("site", strategy, "image: nginx:1.27"));
     assert!(output.contains("with maxUnavailable: 0"), "{output}");
 }
+
+/// What `podlab ARGUMENTS` prints for two Pods of nginx with this command, behind a Service.
+fn with_two_servers(command: &str, spec: &str, arguments: &str) -> String {
+    let file = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: a}}\nspec: {spec}\n---\n\
+         apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: a}}\nspec:\n  replicas: 2\n  \
+         selector: {{matchLabels: {{app: a}}}}\n  template:\n    metadata: {{labels: {{app: a}}}}\n    \
+         spec: {{containers: [{{name: a, image: nginx, ports: [{{containerPort: 80}}], command: [sh, -c, \"{command}\"]}}]}}\n---\n\
+         apiVersion: v1\nkind: Service\nmetadata: {{name: a}}\nspec: {{selector: {{app: a}}, ports: [{{port: 80}}]}}\n"
+    );
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("a.yaml"), file).unwrap();
+
+    let (_, text) = crate::harness::podlab(folder.path(), arguments);
+    Vec::from_iter(text.split_whitespace()).join(" ")
+}
+
+#[slow]
+#[test]
+fn a_protection_that_ends_a_small_loss_is_not_called_useless() {
+    let text = with_two_servers("exec nginx -g 'daemon off;'", "{}", "break sigterm --in a.yaml");
+    assert!(text.contains("no request was lost, but so few"), "{text}");
+}
+
+#[slow]
+#[test]
+fn a_chart_in_which_every_container_is_killed_points_to_the_signal() {
+    let text =
+        with_two_servers("nginx -g 'daemon off;'; echo bye", "{}", "break sigterm --in a.yaml");
+    assert!(text.contains("In every row a container had to be killed"), "{text}");
+}
+
+#[slow]
+#[test]
+fn an_account_names_all_masters_that_were_off_before_and_tells_only_of_its_own() {
+    let entries =
+        (1..=3).map(|it| format!("{{at: {}s, break: master-down, target: master-{it}}}", it * 20));
+    let spec = format!(
+        "{{cluster: {{controlPlanes: 5}}, timeline: [{}]}}",
+        Vec::from_iter(entries).join(", ")
+    );
+    let text = with_two_servers("exec nginx -g 'daemon off;'", &spec, "run a.yaml");
+
+    assert!(text.contains("These machines have no power: master-1, master-2."), "{text}");
+    let second =
+        text.split("master-2 loses power").nth(1).unwrap().split("A master loses").next().unwrap();
+    assert!(second.contains("NotReady") && !second.contains("master-1"), "{second}");
+}
+
+#[test]
+fn nslookup_takes_a_service_named_like_a_record_type_for_a_name() {
+    let run = "{timeline: [{at: 0s, run: [kubectl run c --image=busybox:1.36 --rm -i --restart=Never -- nslookup a]}]}";
+    let text = with_two_servers("exec nginx -g 'daemon off;'", run, "run a.yaml");
+    assert!(text.contains("a.default.svc.cluster.local"), "{text}");
+}

@@ -118,7 +118,9 @@ impl Bar {
     ) -> Self {
         let own = alternative.and_then(|it| it.series.outcomes());
         let effect = own.map(|outcomes| comparison.effect(outcomes));
-        if effect == Some(Effect::Same) && own.map(|it| comparison.effect_on_size(it)) == effect {
+        let is_same_size =
+            |it| comparison.effect_on_size(it) == Effect::Same && !comparison.ends_loss(it);
+        if effect == Some(Effect::Same) && own.is_some_and(is_same_size) {
             return Self::without_figure(title, locale.text("lab-no-difference"));
         }
 
@@ -130,7 +132,11 @@ impl Bar {
             figure: figure(locale, comparison.cost(), range, &typical),
             percent: (range.most * 100).div_ceil(longest).try_into().expect("none is longer"),
             note: note(locale, comparison, &typical, alternative.map(|it| &it.protection)),
-            meaning: if effect == Some(Effect::Better) { Meaning::Good } else { Meaning::Bad },
+            meaning: match effect {
+                Some(Effect::Better) => Meaning::Good,
+                Some(Effect::Same) if comparison.ends_loss(outcomes) => Meaning::Text,
+                _ => Meaning::Bad,
+            },
         }
     }
 
@@ -217,6 +223,8 @@ fn conclude(locale: &Locale, plan: &Plan, conclusion: Conclusion<'_>) -> Sentenc
         Conclusion::HelpsMost(it) => ("lab-end-helps-most", Some(it), Meaning::Text),
         Conclusion::OnlyCures(it) => ("lab-end-only-cures", Some(it), Meaning::Text),
         Conclusion::LosesData => ("lab-end-loses-data", None, Meaning::Bad),
+        Conclusion::MayHelp(it) => ("lab-end-may-help", Some(it), Meaning::Text),
+        Conclusion::AlwaysKilled => ("lab-end-always-killed", None, Meaning::Text),
         Conclusion::NothingHelps => ("lab-end-nothing-helps", None, Meaning::Text),
         Conclusion::NothingOffered => ("lab-end-nothing-offered", None, Meaning::Text),
     };

@@ -190,6 +190,10 @@ fn recovery(locale: &Locale, item: &Item) -> String {
     // The Pods may be well although the data is gone, or nothing can be written.
     if outcome.has_lost_data {
         locale.sentence("experiment-data-lost", &[("time", &recovery)])
+    } else if outcome.has_check_failed
+        && outcome.recovered_after.is_some_and(|it| it.as_secs() == 0)
+    {
+        locale.text("experiment-only-check-failed")
     } else if outcome.has_check_failed {
         locale.sentence("experiment-check-failed", &[("time", &recovery)])
     } else {

@@ -132,7 +132,7 @@ pub fn is_needed(repair: &Fault, history: &[Fault]) -> bool {
         Fault::FreeDisk { node: own } => since.any(|it| matches!(it, Fault::FillDisk { node } | Fault::FillInodes { node } if node == own)),
         Fault::MendNetworkPlugin { node: own } => since.any(|it| matches!(it, Fault::LoseNetworkPlugin { node } | Fault::BreakNetworkPlugin { node } if node == own)),
         Fault::SlowDisk { node: own, .. } => since.any(|it| matches!(it, Fault::SlowDisk { node, .. } if node == own)),
-        Fault::RegistryUp { .. } => since.any(|it| fault_effect::is_of_registry(it)),
+        Fault::RegistryUp { .. } => since.any(fault_effect::is_of_registry),
         _ => true,
     }
 }

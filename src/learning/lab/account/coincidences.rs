@@ -1,9 +1,12 @@
 //! Recognises the facts that the control has had too, so that an account leaves them out.
 
+use std::sync::Arc;
+
 use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_model::ObjectKey;
 
 use super::chronicle::Observation;
+use super::fact::Fact;
 use super::objects::Objects;
 
 /// A failure shifts every later delay a little, so the same event is this far apart at most.
@@ -17,6 +20,8 @@ pub(super) struct Coincidences {
     symptoms: Vec<Observation>,
     /// These were not ready before the failure, so none of their symptoms is news.
     pub(super) troubled_pods: SortedSet<ObjectKey>,
+    /// These were off or cut off before the failure, which can only change when that is noticed.
+    pub(super) absent_machines: SortedSet<Arc<str>>,
 }
 
 impl Coincidences {
@@ -38,6 +43,13 @@ impl Coincidences {
 
     /// Whether this would have happened without the failure.
     pub(super) fn explain(&mut self, observation: &Observation) -> bool {
+        if let Fact::NodeNotReady { node, .. } | Fact::NodeNotReadyLate { node, .. } =
+            &observation.fact
+            && self.absent_machines.contains(node)
+        {
+            return true;
+        }
+
         let twin = self.recent.iter().position(|seen| seen.coincides_with(observation));
         twin.map(|index| self.recent.remove(index)).is_some()
             || self.symptoms.iter().any(|seen| seen.is_like(observation))

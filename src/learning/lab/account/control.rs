@@ -3,8 +3,10 @@
 //! What happens there too is not the failure's doing: a Pod that was Pending already, the repair of
 //! an earlier failure, the requests that a broken Service loses anyway.
 
+use std::sync::Arc;
+
 use podlab_cluster::{Cluster, is_system_namespace};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedSet};
 use podlab_explain::diagnosis::{Health, Message, Subject, diagnose};
 use podlab_model::{Kind, Meta, Pod};
 
@@ -66,7 +68,7 @@ pub fn is_troubled(cluster: &Cluster) -> bool {
 
     Objects::of(cluster).has_unwell()
         || ControlPlane::of(cluster).unwell().is_some()
-        || absent_machine(cluster).is_some()
+        || !absent_machines(cluster).is_empty()
         || cluster.components().iter().any(|component| !component.is_up)
         || cluster.count::<Pod>(is_leaving) > 0
         || cluster.loads().iter().any(|load| is_losing(load, cluster.now()))
@@ -75,7 +77,7 @@ pub fn is_troubled(cluster: &Cluster) -> bool {
 /// The first thing that is broken in a cluster, in one sentence.
 pub(super) fn first_trouble(cluster: &Cluster, sources: &Sources) -> Option<Message> {
     // That nothing can be changed matters more than which machine is to blame.
-    if let Some(machine) = absent_machine(cluster).filter(|_| sources.control_plane.is_writable()) {
+    if let Some(machine) = absence(cluster).filter(|_| sources.control_plane.is_writable()) {
         return Some(machine.into());
     }
 
@@ -90,10 +92,29 @@ pub(crate) fn trouble_in(cluster: &Cluster) -> Option<Message> {
     first_trouble(cluster, &Sources::of(cluster)).map(|it| Secrets::of(cluster).hide_in(it))
 }
 
-fn absent_machine(cluster: &Cluster) -> Option<Fact> {
+fn machines(cluster: &Cluster) -> SortedSet<&Arc<str>> {
     let masters = cluster.control_plane_nodes().iter().map(|it| &it.name);
-    masters.chain(cluster.nodes().iter().map(|it| &it.name)).find_map(|name| match name.clone() {
-        node if !cluster.is_on(name) => Some(Fact::WasOff { node }),
-        node => cluster.is_partitioned(name).then_some(Fact::WasCutOff { node }),
-    })
+    masters.chain(cluster.nodes().iter().map(|it| &it.name)).collect()
+}
+
+/// The machines that have no power or are cut off.
+pub(super) fn absent_machines(cluster: &Cluster) -> SortedSet<Arc<str>> {
+    let is_absent = |name: &&Arc<str>| !cluster.is_on(name) || cluster.is_partitioned(name);
+    machines(cluster).into_iter().filter(is_absent).cloned().collect()
+}
+
+fn absence(cluster: &Cluster) -> Option<Fact> {
+    /// A whole rack is not listed.
+    const NAMES_MAX: usize = 5;
+
+    let absent = absent_machines(cluster);
+    let off = Vec::from_iter(absent.iter().filter(|name| !cluster.is_on(name)).map(|it| &**it));
+    match off[..] {
+        [] => absent.iter().next().map(|node| Fact::WasCutOff { node: Arc::clone(node) }),
+        [node] => Some(Fact::WasOff { node: node.into() }),
+        _ if off.len() > NAMES_MAX => {
+            Some(Fact::WereOff { nodes: format!("{}, …", off[..NAMES_MAX].join(", ")) })
+        }
+        _ => Some(Fact::WereOff { nodes: off.join(", ") }),
+    }
 }

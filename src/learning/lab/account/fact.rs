@@ -27,6 +27,7 @@ podlab_explain::messages! {
 
         "lab-held-up" => HeldUp {},
         "lab-was-off" => WasOff { node: Name },
+        "lab-were-off" => WereOff { nodes: String },
         "lab-was-cut-off" => WasCutOff { node: Name },
 
         "lab-stopped-unnoticed" => StoppedUnnoticed { name: Name },

@@ -106,6 +106,7 @@ impl Account {
         let control = twin.map(|twin| Box::new(Control::new(twin, before.now())));
         if let Some(control) = &control {
             chronicle.coincidences.troubled_pods = control.sources.objects.unready_pods();
+            chronicle.coincidences.absent_machines = control::absent_machines(before);
         }
 
         let secrets = Secrets::of(before);

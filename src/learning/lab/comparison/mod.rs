@@ -57,6 +57,10 @@ pub enum Conclusion<'c> {
     OnlyCures(&'c Protection),
     /// Whatever else is saved, the data is not.
     LosesData,
+    /// With this protection no request was lost, but without it too few to rule out chance.
+    MayHelp(&'c Protection),
+    /// A container does not end on its signal, which no protection has changed.
+    AlwaysKilled,
     NothingHelps,
     NothingOffered,
 }
@@ -157,10 +161,10 @@ impl Comparison {
         let is_below = |one: &[Outcome], other: &[Outcome]| {
             let [most, least] = [self.range(one).most, self.range(other).least];
             // An overload may spare the visitors at one instant, and that does not make it harmless.
-            let ends_loss = self.cost() == Cost::Requests
+            let is_clear = self.cost() == Cost::Requests
                 && most == 0
                 && self.typical(other).requests_lost >= CLEAR_LOSS;
-            ends_loss || most + least / 10 + u64::from(is_time) < least
+            is_clear || most + least / 10 + u64::from(is_time) < least
         };
         Effect::of(is_below(outcomes, self.reference()), is_below(self.reference(), outcomes))
     }
@@ -199,6 +203,19 @@ impl Comparison {
         best.map(|(alternative, _)| alternative)
     }
 
+    /// Whether these runs have done no harm, where those with nothing changed have lost requests.
+    #[must_use]
+    pub fn ends_loss(&self, outcomes: &[Outcome]) -> bool {
+        self.cost() == Cost::Requests
+            && is_harmless(outcomes)
+            && self.range(self.reference()).most > 0
+    }
+
+    fn first_without_loss(&self) -> Option<&Alternative> {
+        let mut in_advance = self.alternatives.iter().filter(|it| it.protection.after.is_none());
+        in_advance.find(|it| it.series.outcomes().is_some_and(|outcomes| self.ends_loss(outcomes)))
+    }
+
     /// `None` until it is complete.
     #[must_use]
     pub fn conclusion(&self) -> Option<Conclusion<'_>> {
@@ -214,6 +231,8 @@ impl Comparison {
             }
             Some(it) => Conclusion::HelpsMost(&it.protection),
             None if self.alternatives.is_empty() => Conclusion::NothingOffered,
+            None if let Some(it) = self.first_without_loss() => Conclusion::MayHelp(&it.protection),
+            None if self.rows().flatten().all(was_killed) => Conclusion::AlwaysKilled,
             None => Conclusion::NothingHelps,
         })
     }

@@ -73,13 +73,13 @@ pub enum Need {
     Database,
     #[error("a program with the paths /healthz and /healthz/db")]
     HealthPaths,
-    #[error("a Service that selects a Pod")]
+    #[error("a Service that selects a ready Pod")]
     Service,
     #[error("a Service that has a cluster IP")]
     ClusterIp,
     #[error("visitors who send requests")]
     Visitors,
-    #[error("a Pod with a volume from a claim")]
+    #[error("a ready Pod with a volume from a claim")]
     Claim,
     #[error("a default StorageClass")]
     StorageClass,
