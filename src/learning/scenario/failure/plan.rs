@@ -129,7 +129,19 @@ impl Plan {
     }
 
     fn at(failure: &Failure, cluster: &Cluster, site: &Site) -> Result<Self, Need> {
-        let target = site.target(cluster, failure.target)?;
+        let check = Vec::from_iter(failure.check.clone().map(Change::Command));
+        let changes = [&failure.prepare[..], &failure.run, &check, &failure.undo].concat();
+
+        // Where there is no Pod at all, asking for one would be bad advice if a bare one will not do.
+        let uses_workload = changes.iter().any(|change| {
+            change.is_to_template()
+                || matches!(change, Change::Command(it) if it.contains("${workload}"))
+        });
+        let target = match site.target(cluster, failure.target) {
+            Err(Need::Pod) if uses_workload => return Err(Need::Workload),
+            target => target?,
+        };
+
         let mut plan = Self {
             failure: Failure { protections: Vec::new(), ..failure.clone() },
             site: site.clone(),
@@ -138,8 +150,6 @@ impl Plan {
             repeat: None,
         };
 
-        let check = Vec::from_iter(failure.check.clone().map(Change::Command));
-        let changes = [&failure.prepare[..], &failure.run, &check, &failure.undo].concat();
         plan.resolve(cluster, &failure.needs, &failure.say, &changes)?;
 
         // A workload that is prepared already has no revision to go back to.
