@@ -3,8 +3,8 @@
 //! In go a [`Cluster`] at some instant and the [`Options`]. Out comes a [`Picture`], a matrix whose
 //! rows are objects and whose lanes are nodes. A Pod sits where they cross.
 //!
-//! **Invariants.** It only reads, and nothing but [`Slots`] and a [`Ruler`] is kept between two calls. It knows no
-//! screen, no language and no lesson: every reason is an enum, and the only words are Kubernetes'.
+//! **Invariants.** It only reads, and nothing but [`Slots`], a [`Ruler`] and a [`Census`] is kept between two
+//! calls. It knows no screen, no language and no lesson: every reason is an enum, and the only words are Kubernetes'.
 //! The order of lanes and rows depends on names, not on health, so nothing jumps when something
 //! breaks. Its size is bounded: what is too much is only counted, in a [`Tally`].
 //!

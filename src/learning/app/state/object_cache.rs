@@ -50,7 +50,7 @@ impl ObjectCache {
             }
         }
 
-        // Both are made from the list of Pods.
+        // The index and the census are made from the list of Pods.
         if self.lists[&Kind::Pod].get().is_none() {
             self.by_node.take();
             self.census.take();
