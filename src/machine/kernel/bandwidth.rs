@@ -10,6 +10,7 @@
 use podlab_engine::{SimDuration, SimTime, VecMap};
 
 use super::cgroup::{CFS_PERIOD, quota_of};
+use super::period_timer::PeriodTimer;
 use super::{Container, HostPid, Kernel, Sandbox};
 use crate::cri::SocketId;
 
@@ -24,6 +25,8 @@ const LATELY: SimDuration = SimDuration::from_secs(15);
 const PERIOD: SimDuration = SimDuration::from_micros(CFS_PERIOD);
 /// The microseconds that one millicore is of a period.
 const MILLICORE: u64 = CFS_PERIOD / 1_000;
+/// The quota of a container whose limit has been removed.
+const NO_QUOTA: u64 = u64::MAX;
 
 /// What a program uses apart from its requests.
 #[derive(Clone, Copy, Debug)]
@@ -55,9 +58,16 @@ pub enum Throttling {
     Background,
 }
 
-/// Only a container with a limit and a described program has one.
-#[derive(Clone, Debug)]
+/// What a container has used of its limit.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Bandwidth {
+    pub(super) timer: PeriodTimer,
+    work: Option<Box<DescribedWork>>,
+}
+
+/// Only a container with a limit and a described program has this.
+#[derive(Clone, Debug)]
+struct DescribedWork {
     demands: VecMap<HostPid, Demand>,
     periods: Periods,
     /// When the last wait of a request ends, and how long it is.
@@ -98,6 +108,11 @@ impl Terms {
     /// Whether the quota runs out even without requests.
     fn is_saturated(self) -> bool {
         self.is_starting || self.idle > self.quota
+    }
+
+    /// Whether some of a quota is used even without requests.
+    fn uses_every_period(self) -> bool {
+        self.quota != NO_QUOTA && (self.is_starting || self.idle > 0)
     }
 
     /// What requests get of a period. The scheduler is fair, so other work leaves them at least half.
@@ -167,17 +182,21 @@ impl Periods {
 }
 
 impl Bandwidth {
+    /// Takes a process that has exited out of the account.
+    pub(super) fn forget(&mut self, now: SimTime, host: HostPid) {
+        let Some(work) = &mut self.work else { return };
+        if work.demands.remove(&host).is_some() {
+            work.revise(now, work.periods.terms.quota);
+            self.timer.set_always_busy(now, work.periods.terms.uses_every_period());
+        }
+    }
+}
+
+impl DescribedWork {
     fn new(now: SimTime, quota: u64) -> Self {
         let terms = Terms { quota, idle: 0, is_starting: false };
         let periods = Periods { terms, began_at: now, owed: 0, throttled: Throttled::default() };
         Self { demands: VecMap::new(), periods, last_wait: None }
-    }
-
-    /// Takes a process that has exited out of the account.
-    pub(super) fn forget(&mut self, now: SimTime, host: HostPid) {
-        if self.demands.remove(&host).is_some() {
-            self.revise(now, self.periods.terms.quota);
-        }
     }
 
     fn revise(&mut self, now: SimTime, quota: u64) {
@@ -198,18 +217,22 @@ impl Bandwidth {
 impl Container {
     /// The CPU time that it has got, of all that its processes have `counted` since its start.
     pub(crate) fn granted_cpu(&self, now: SimTime, counted: u64) -> u64 {
-        let Some(bandwidth) = &self.bandwidth else { return counted };
-        let Periods { owed, throttled, .. } = bandwidth.periods.ended_at(now);
+        let Some(work) = &self.bandwidth.work else { return counted };
+        let Periods { owed, throttled, .. } = work.periods.ended_at(now);
         let withheld = throttled.counted.saturating_add(owed);
         counted.saturating_add(throttled.granted).saturating_sub(withheld)
     }
 
     pub(super) fn throttled(&self, now: SimTime) -> Throttled {
-        self.bandwidth.as_ref().map(|it| it.periods.ended_at(now).throttled).unwrap_or_default()
+        self.bandwidth
+            .work
+            .as_ref()
+            .map(|it| it.periods.ended_at(now).throttled)
+            .unwrap_or_default()
     }
 
     pub(crate) fn is_starting_slowly(&self) -> bool {
-        self.bandwidth.as_ref().is_some_and(|it| it.periods.terms.is_starting)
+        self.bandwidth.work.as_ref().is_some_and(|it| it.periods.terms.is_starting)
     }
 }
 
@@ -224,11 +247,13 @@ pub fn allowed_milli(container: &Container) -> Option<u64> {
 pub fn set_demand(kernel: &mut Kernel<'_>, host: HostPid, demand: Demand) {
     let now = kernel.now;
     let Some(container) = container_mut(kernel, host) else { return };
-    let quota = allowed_milli(container).map_or(u64::MAX, quota_of);
+    let quota = allowed_milli(container).map_or(NO_QUOTA, quota_of);
 
-    let bandwidth = container.bandwidth.get_or_insert_with(|| Bandwidth::new(now, quota).into());
-    bandwidth.demands.insert(host, demand);
-    bandwidth.revise(now, quota);
+    let Bandwidth { timer, work } = &mut container.bandwidth;
+    let work = work.get_or_insert_with(|| DescribedWork::new(now, quota).into());
+    work.demands.insert(host, demand);
+    work.revise(now, quota);
+    timer.set_always_busy(now, work.periods.terms.uses_every_period());
 }
 
 /// Queues the work of a request, and holds its response back until that is done.
@@ -239,18 +264,23 @@ pub fn book(
     work: SimDuration,
 ) -> Booking {
     let now = kernel.now;
-    let bandwidth = container_mut(kernel, host).and_then(|it| it.bandwidth.as_mut());
-    let Some(bandwidth) = bandwidth.filter(|_| work > SimDuration::ZERO) else {
+    let bandwidth = container_mut(kernel, host).map(|it| &mut it.bandwidth);
+    let Some(Bandwidth { timer, work: Some(described) }) = bandwidth else {
         return Booking::InTime;
     };
+    timer.note_work(now, now + work);
+    if work == SimDuration::ZERO {
+        return Booking::InTime;
+    }
 
-    let booking = bandwidth.periods.book(now, work);
+    let booking = described.periods.book(now, work);
     let (wait, until) = match booking {
         Booking::InTime => return booking,
         Booking::Late(wait) => (wait, Some(now + wait)),
         Booking::Dropped => (BACKLOG_MAX, None),
     };
-    bandwidth.last_wait = Some((now + wait, wait));
+    timer.note_work(now, now + wait + work);
+    described.last_wait = Some((now + wait, wait));
     kernel.shared.held_responses.insert(socket, until);
     booking
 }
@@ -258,7 +288,7 @@ pub fn book(
 /// The work of requests that has to wait for a later period.
 #[must_use]
 pub fn backlog(container: &Container, now: SimTime) -> SimDuration {
-    let owed = container.bandwidth.as_ref().map_or(0, |it| it.periods.ended_at(now).owed);
+    let owed = container.bandwidth.work.as_ref().map_or(0, |it| it.periods.ended_at(now).owed);
     SimDuration::from_micros(owed)
 }
 
@@ -272,8 +302,8 @@ pub fn start_delay(container: &Container, now: SimTime) -> SimDuration {
 #[must_use]
 pub fn throttling(sandbox: &Sandbox, container: &Container, now: SimTime) -> Option<Throttling> {
     let allowed = allowed_milli(container)?;
-    let bandwidth = container.bandwidth.as_ref();
-    let last_wait = bandwidth.and_then(|it| it.last_wait).filter(|(end, _)| now < *end + LATELY);
+    let work = container.bandwidth.work.as_ref();
+    let last_wait = work.and_then(|it| it.last_wait).filter(|(end, _)| now < *end + LATELY);
     let processes = sandbox.processes_of(container.id);
     let commands = processes.filter(|it| it.is_alive() && it.body.is_command());
 
@@ -284,7 +314,7 @@ pub fn throttling(sandbox: &Sandbox, container: &Container, now: SimTime) -> Opt
     } else if commands.map(|it| it.cpu_milli(&sandbox.config.hostname)).sum::<u64>() > allowed {
         Some(Throttling::Commands)
     } else {
-        bandwidth?.periods.terms.is_saturated().then_some(Throttling::Background)
+        work?.periods.terms.is_saturated().then_some(Throttling::Background)
     }
 }
 

@@ -94,7 +94,10 @@ impl Kernel<'_> {
             let described = container.throttled(self.now);
             let throttled = throttled_micros.div_ceil(lost) + described.periods;
             let throttled_micros = throttled_micros + described.micros;
-            let periods = throttled.max(used.div_ceil(quota));
+
+            // A period counts once, however many processes were throttled in it.
+            let periods = container.bandwidth.timer.count(self.now);
+            let throttled = throttled.min(periods);
             text += &format!(
                 "nr_periods {periods}\nnr_throttled {throttled}\nthrottled_usec {throttled_micros}\n"
             );

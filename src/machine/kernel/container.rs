@@ -32,7 +32,7 @@ pub struct Container {
     /// What runs in place of its command.
     pub(crate) behaviour: Option<Arc<crate::image::Behaviour>>,
     pub(crate) stand_ins: crate::runtime::stand_in::StandIns,
-    pub(crate) bandwidth: Option<Box<Bandwidth>>,
+    pub(crate) bandwidth: Bandwidth,
     pub confinement: Confinement,
     /// What it runs: entrypoint and arguments put together.
     pub argv: Arc<[String]>,

@@ -146,7 +146,15 @@ impl Kernel<'_> {
         let limit = container.and_then(allowed_milli);
         // A single thread cannot use more than one core, so a higher limit never throttles it.
         process.cpu.quota = limit.filter(|limit| *limit < 1_000).unwrap_or(0);
-        process.cpu.charge(now, micros)
+        let suspended_until = process.cpu.charge(now, micros);
+
+        if limit.is_some()
+            && let Some(id) = process.container
+            && let Some(container) = self.sandbox.containers.get_mut(&id)
+        {
+            container.bandwidth.timer.note_work(now, suspended_until.unwrap_or(now));
+        }
+        suspended_until
     }
 }
 

@@ -137,9 +137,7 @@ impl Kernel<'_> {
         {
             container.memory = container.memory.saturating_sub(memory);
             container.exited_cpu_micros += spent;
-            if let Some(bandwidth) = &mut container.bandwidth {
-                bandwidth.forget(self.now, host);
-            }
+            container.bandwidth.forget(self.now, host);
             container.record_process_exit(|| ProcessExit {
                 at: self.now,
                 pid,

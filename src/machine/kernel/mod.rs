@@ -23,6 +23,7 @@ pub(crate) mod limits;
 pub mod line_editor;
 mod log;
 pub mod mount_table;
+mod period_timer;
 mod permission;
 mod pipe;
 pub mod process;

@@ -14,6 +14,7 @@ use crate::cri::{
 };
 use crate::fs::{File, Node, content, path};
 use crate::image::Image;
+use crate::kernel::bandwidth::Bandwidth;
 use crate::kernel::container::{Container, Log};
 use crate::kernel::environment::Variables;
 use crate::kernel::process::{ExitStatus, ProcessState};
@@ -116,7 +117,7 @@ impl Machine {
             sandbox,
             behaviour,
             stand_ins: StandIns::default(),
-            bandwidth: None,
+            bandwidth: Bandwidth::default(),
             root,
             argv: argv.into(),
             env,

@@ -14,6 +14,7 @@ use crate::cri::{
 };
 use crate::image::ProgramSpec;
 use crate::image::spec::{MemorySpec, ReactionSpec, Template};
+use crate::kernel::bandwidth::Bandwidth;
 use crate::kernel::process::{ExitStatus, PidNamespace};
 use crate::kernel::settings::KernelSettings;
 use crate::kernel::{Kernel, Sandbox};
@@ -165,7 +166,7 @@ impl Machine {
                     cause,
                 });
                 container.memory = 0;
-                container.bandwidth = None;
+                container.bandwidth = Bandwidth::default();
             }
 
             sandbox.is_ready = false;

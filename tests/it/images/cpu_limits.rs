@@ -171,3 +171,24 @@ fn constant_usage_above_the_limit_is_throttled_in_every_period() {
     throttled_usec 8000000
     ");
 }
+
+#[test]
+fn periods_are_counted_while_anything_runs_however_little_of_the_quota_it_uses() {
+    assert_snapshot!(play(r#"
+        start server podlab/web 500m 'env: [{name: CPU, value: 50m}]'
+        start ticking busybox 500m 'command: [sh, -c, "while sleep 1; do :; done"]'
+        start asleep busybox 500m 'command: [sleep, 1d]'
+        start two-loops busybox 10m 'command: [sh, -c, "spin() { while :; do :; done; }; spin & spin"]'
+        sleep 20
+        periods() { k exec $1 -- cat /sys/fs/cgroup/cpu.stat | awk '/nr_periods/ {print $2}'; }
+        for pod in two-loops server ticking asleep; do
+            before=$(periods $pod); sleep 20
+            echo "$pod: $((($(periods $pod) - before + 10) / 20)) a second"
+        done
+    "#), @"
+    two-loops: 10 a second
+    server: 10 a second
+    ticking: 2 a second
+    asleep: 0 a second
+    ");
+}
