@@ -13,6 +13,9 @@ const GRACE: Duration = Duration::from_secs(6);
 
 static IS_ENDING: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 static IS_TERMINAL_LENT: AtomicBool = AtomicBool::new(false);
+/// Whether ctrl-c has come since the terminal last changed hands. On Unix the signal handler itself
+/// sets this, because the listener may wake only when the shell that was meant has ended.
+static IS_INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// Set once podlab is asked to end.
 pub(crate) fn end_flag() -> &'static Arc<AtomicBool> {
@@ -26,7 +29,13 @@ pub(crate) fn is_ending() -> bool {
 /// While a shell or an editor has the terminal, ctrl-c is meant for it. Windows sends it to every
 /// process of the console.
 pub(crate) fn set_terminal_lent(is_lent: bool) {
+    IS_INTERRUPTED.store(false, Ordering::SeqCst);
     IS_TERMINAL_LENT.store(is_lent, Ordering::SeqCst);
+}
+
+fn is_interrupt_meant_for_podlab() -> bool {
+    !IS_TERMINAL_LENT.load(Ordering::SeqCst)
+        && (cfg!(windows) || IS_INTERRUPTED.load(Ordering::SeqCst))
 }
 
 /// The signals are caught from when this returns.
@@ -57,6 +66,9 @@ impl Listeners {
         use std::io::IsTerminal;
         use tokio::signal::unix::{SignalKind, signal};
 
+        // Handlers run in the order of their registration, so the flag is set before tokio's wakes.
+        signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&IS_INTERRUPTED))?;
+
         // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would
         // undo.
         let has_terminal = io::stdout().is_terminal() || io::stderr().is_terminal();
@@ -79,7 +91,7 @@ impl Listeners {
         loop {
             tokio::select! {
                 _ = self.interrupt.recv() => {
-                    if !IS_TERMINAL_LENT.load(Ordering::SeqCst) {
+                    if is_interrupt_meant_for_podlab() {
                         break;
                     }
                 }

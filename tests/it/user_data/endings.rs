@@ -69,8 +69,10 @@ fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
 fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
     let folder = folder_with(LESSON);
     let shell = folder.path().join("shell");
-    fs::write(&shell, "#!/bin/sh\ntrap 'echo stopped' INT; echo waiting; read a || read a")
-        .unwrap();
+    // A trap would not run during a `read` that begins just after the signal has come.
+    let script =
+        "#!/bin/sh\ntrap : INT; perl -e '$| = 1; print q(waiting); sleep'; echo stopped; read a";
+    fs::write(&shell, script).unwrap();
     fs::set_permissions(&shell, fs::Permissions::from_mode(0o755)).unwrap();
 
     let mut command = command(folder.path(), "play flag.yaml");
@@ -84,4 +86,26 @@ fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
         .sees("stopped")
         .types("exit\r");
     terminal.sees("ctrl-q").types("create configmap alive\r").sees("alive created");
+}
+
+/// The editor ends so soon after the signal that podlab often has the terminal back before the
+/// thread that listens for signals has woken.
+#[test]
+fn ctrl_c_that_ends_an_editor_does_not_end_podlab_but_the_next_one_does() {
+    let folder = folder_with(LESSON);
+    fs::write(folder.path().join("editor"), "kill -INT $PPID $$").unwrap();
+    let mut command = command(folder.path(), "play --plain flag.yaml");
+    command.env("KUBE_EDITOR", "sh editor");
+    let mut terminal = Terminal::run(command);
+    terminal.sees("Make the flag");
+
+    for round in 0..20 {
+        terminal.types(&format!("vi notes; echo round $(({round})) is over\r"));
+        terminal.sees(&format!("round {round} is over"));
+    }
+    // Only an idle podlab looks whether it has to end, and it is idle while this sleeps.
+    terminal.types("sleep 2; kubectl create configmap alive\r").sees("alive created");
+
+    terminal.types("\x03").ends();
+    assert!(names(&folder.path().join("crashes")).is_empty());
 }
