@@ -193,7 +193,8 @@ impl Drop for Terminal {
 #[cfg(unix)]
 fn the_terminal_says_where_its_cursor_is() {
     let mut command = CommandBuilder::new("perl");
-    command.args(["-e", r#"$| = 1; print "\nab\e[6n"; sleep 10"#]);
+    let script = format!(r#"$| = 1; print "\nab\e[6n"; sleep {}"#, TIME_LIMIT.as_secs());
+    command.args(["-e", &script]);
     // The terminal echoes the answer.
     Terminal::run(command).sees("ab^[[2;3R");
 }

@@ -1,7 +1,5 @@
 //! The forms of request and response bodies.
 
-use std::time::Duration;
-
 use super::ServedCluster;
 use super::socket::Socket;
 use crate::harness::{Judge, needs, real, slow};
@@ -76,7 +74,6 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
     served.run_ok("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
     served.run_until("logs a", "alive");
     // Each reader waits for its timeout, so they wait together.
-    let mut readers = Vec::new();
     for (path, protocol, frame) in [
         ("log", "binary.k8s.io", &b"\x82\x06alive\n"[..]),
         ("log", "base64.binary.k8s.io", b"\x81\x08YWxpdmUK"),
@@ -95,14 +92,9 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
             served.identity.token
         );
         assert!(socket.send(head.as_bytes()));
-        readers.push((
-            frame,
-            std::thread::spawn(move || socket.read_remaining(Duration::from_secs(2))),
-        ));
-    }
-    for (frame, reader) in readers {
-        let bytes = reader.join().unwrap();
+
         let normal_close = b"\x88\x02\x03\xe8";
+        let bytes = socket.read_until(normal_close);
         assert!(
             bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()),
             "{}",

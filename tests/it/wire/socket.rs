@@ -113,6 +113,18 @@ impl Socket {
         }
     }
 
+    /// Reads until what has come ends with `end`, or the peer closes.
+    pub(super) fn read_until(&mut self, end: &[u8]) -> Vec<u8> {
+        let mut all = Vec::new();
+        let mut buffer = [0; 4096];
+        while !all.ends_with(end)
+            && let Ok(count @ 1..) = self.stream.read(&mut buffer)
+        {
+            all.extend_from_slice(&buffer[..count]);
+        }
+        all
+    }
+
     /// Reads until the peer closes or is silent for `timeout`.
     pub(super) fn read_remaining(&mut self, timeout: Duration) -> Vec<u8> {
         self.stream.sock.set_read_timeout(Some(timeout)).unwrap();

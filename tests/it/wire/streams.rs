@@ -452,7 +452,7 @@ fn a_text_frame_is_input_like_a_binary_one() {
     // A final text frame with a mask of zeros, for channel 0.
     let text = b"\0echo $((6 * 7))\n";
     assert!(socket.send(&[&[0x81, 0x80 | text.len() as u8, 0, 0, 0, 0], &text[..]].concat()));
-    let output = socket.read_remaining(Duration::from_secs(2));
+    let output = socket.read_until(b"\n");
     assert!(output.ends_with(b"\x0142\n"), "{output:?}");
 }
 
