@@ -2,6 +2,7 @@
 //! go to standard error.
 
 use std::fs;
+use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
@@ -27,13 +28,14 @@ spec:
   - {say: *text, goal: {title: *text, expr: "exists('Secret', 'default', 'x')"}}
 "#;
 
+fn command(folder: &Path, line: &str) -> Command {
+    let mut command = Command::new(program());
+    command.args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder);
+    command
+}
+
 fn run(folder: &Path, line: &str) -> Output {
-    Command::new(program())
-        .args(line.split(' '))
-        .current_dir(folder)
-        .env("PODLAB_DATA", folder)
-        .output()
-        .unwrap()
+    command(folder, line).output().unwrap()
 }
 
 fn write_attempt(path: &Path, scenario: &str) {
@@ -117,4 +119,63 @@ ada        flag     0/1      -           0       0       0
 "
     );
     assert!(podlab(folder.path(), "grade . -o csv").1.starts_with("\u{feff}person,"));
+}
+
+/// A folder with the lesson `flag.yaml`, an attempt at it, and the manifests `app`.
+fn folder_with_inputs() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    let lesson = include_str!("classroom/lesson.yaml");
+    fs::write(folder.path().join("flag.yaml"), lesson).unwrap();
+    write_attempt(&folder.path().join("a.jsonl"), lesson);
+
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: web}, \
+        spec: {containers: [{name: web, image: 'nginx:1.27'}]}}";
+    fs::create_dir(folder.path().join("app")).unwrap();
+    fs::write(folder.path().join("app/pod.yaml"), pod).unwrap();
+    folder
+}
+
+/// Some print less than a buffer holds, and some more.
+const PRINTING_COMMANDS: [&str; 12] = [
+    "check app -o json",
+    "run flag.yaml --until 1s",
+    "--help",
+    "--version",
+    "completions bash",
+    "man",
+    "schema",
+    "list",
+    "grade a.jsonl -o csv",
+    "kubectl --in flag.yaml -- get nodes",
+    "sh --in flag.yaml -c pwd",
+    "play --plain flag.yaml",
+];
+
+#[test]
+fn a_closed_pipe_ends_a_command_quietly_but_not_with_success() {
+    let folder = folder_with_inputs();
+    for line in PRINTING_COMMANDS {
+        let (reader, mut writer) = std::io::pipe().unwrap();
+        drop(reader);
+        // A process that another test is starting may still have a copy of the reader.
+        while writer.write_all(b"-").is_ok() {}
+
+        let output = command(folder.path(), line).stdout(writer).output().unwrap();
+        let errors = String::from_utf8(output.stderr).unwrap();
+        assert_eq!((output.status.code(), errors.as_str()), (Some(1), ""), "podlab {line}");
+    }
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn output_to_a_full_disk_is_an_error() {
+    let folder = folder_with_inputs();
+    for line in PRINTING_COMMANDS {
+        let full = fs::File::options().write(true).open("/dev/full").unwrap();
+
+        let output = command(folder.path(), line).stdout(full).output().unwrap();
+        let errors = String::from_utf8(output.stderr).unwrap();
+        assert_eq!(output.status.code(), Some(1), "podlab {line}: {errors}");
+        assert!(errors.contains("No space left on device"), "podlab {line}: {errors}");
+    }
 }

@@ -15,8 +15,12 @@ use super::command_line::CommandLine;
 const TAKE_SCENARIOS: [&str; 9] =
     ["play", "run", "lint", "test", "serve", "shot", "handout", "classroom", "web"];
 
-/// Prints the script.
+/// Prints the script, and cannot tell whether the write has failed.
 pub fn completions(shell: Shell, out: &mut dyn Write) {
+    drop(out.write_all(script(shell).as_bytes()));
+}
+
+pub(crate) fn script(shell: Shell) -> String {
     let places = [catalog::LAB, catalog::HARDEN, "sandbox", catalog::EMPTY_SANDBOX];
     let scenarios =
         Vec::from_iter(Course::get().lessons().chain(catalog::experiment_names()).chain(places));
@@ -51,8 +55,7 @@ pub fn completions(shell: Shell, out: &mut dyn Write) {
         script += &format!("{after} break' -f -a '{failures}'\n");
     }
 
-    // A reader that has gone needs no script.
-    drop(out.write_all(script.as_bytes()));
+    script
 }
 
 /// The command with these names as the values of its first argument.

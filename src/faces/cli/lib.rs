@@ -134,10 +134,7 @@ pub fn main_of_process() -> u8 {
     // Not locked: another thread that panics or gets a signal has to restore the terminal.
     let mut out = BufWriter::new(io::stdout());
     let streams = Streams { out: Stream::Stdout, err: Stream::Stderr };
-    let code = run_command(std::env::args_os().collect(), &mut out, &mut io::stderr(), streams);
-    // A closed pipe is not an error.
-    drop(out.flush());
-    code
+    run_command(std::env::args_os().collect(), &mut out, &mut io::stderr(), streams)
 }
 
 /// Where the two writers of a command lead.
@@ -158,19 +155,24 @@ fn run_command(
             .unwrap_or_else(|failure| failure.exit_code());
     }
 
-    let parsed = match parse(&guesses::with_kubectl_separator(words)) {
-        Ok(parsed) => parsed,
-        Err(error) => return show_usage(&error, out, &mut Console::new(err, streams.err)),
+    let ended = match parse(&guesses::with_kubectl_separator(words)) {
+        Ok(parsed) => dispatch(parsed, out, err, streams),
+        Err(error) => show_usage(&error, out, &mut Console::new(err, streams.err)),
     };
-    match dispatch(parsed, out, err, streams) {
-        Ok(code) => code,
-        // The reader has closed the pipe: `podlab run … | head`.
-        Err(Failure::Io(error)) if error.kind() == io::ErrorKind::BrokenPipe => 0,
-        Err(failure) => {
-            tell(&mut Console::new(err, streams.err), Meaning::Bad, "error:", &failure);
-            failure.exit_code()
-        }
+
+    let failure = match (ended, out.flush()) {
+        (Ok(code), Ok(())) => return code,
+        // The app's terminal is gone, which is a normal end.
+        (Ok(code), Err(_)) if signals::is_ending() => return code,
+        (Ok(_), Err(error)) => Failure::Io(error),
+        (Err(failure), _) => failure,
+    };
+
+    // A reader that closes the pipe, as in `podlab run … | head`, need not be told so.
+    if !matches!(&failure, Failure::Io(error) if error.kind() == io::ErrorKind::BrokenPipe) {
+        tell(&mut Console::new(err, streams.err), Meaning::Bad, "error:", &failure);
     }
+    failure.exit_code()
 }
 
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
@@ -198,7 +200,11 @@ fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
     CommandLine::from_arg_matches(&matches).map_err(|error| error.format(&mut program))
 }
 
-fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut Console<'_>) -> u8 {
+fn show_usage(
+    error: &clap::Error,
+    out: &mut dyn Write,
+    err: &mut Console<'_>,
+) -> Result<u8, Failure> {
     // clap reports `--help` and `--version` as errors too.
     let text = error.render().to_string();
     if error.use_stderr() {
@@ -206,10 +212,10 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut Console<'_>) -
             Some(message) => tell(err, Meaning::Bad, "error:", &message.trim_end()),
             None => drop(write!(err, "{text}")),
         }
-        return BAD_INPUT;
+        return Ok(BAD_INPUT);
     }
-    drop(write!(out, "{text}"));
-    0
+    write!(out, "{text}")?;
+    Ok(0)
 }
 
 fn dispatch(
@@ -280,7 +286,7 @@ fn dispatch(
         Command::FuzzWorker => fuzz::worker::fuzz_worker(out),
         Command::Man => Ok(man::man(out).map(|()| 0)?),
         Command::Completions { shell } => {
-            completions::completions(shell, out);
+            out.write_all(completions::script(shell).as_bytes())?;
             Ok(0)
         }
     }
