@@ -179,3 +179,21 @@ fn output_to_a_full_disk_is_an_error() {
         assert!(errors.contains("No space left on device"), "podlab {line}: {errors}");
     }
 }
+
+#[test]
+fn clicolor_force_gives_a_pipe_colour_except_in_json_and_under_no_color() {
+    let folder = folder_with_inputs();
+    let has_colour = |line: &str, force: &str, no_colour: &str| {
+        let variables = [("CLICOLOR_FORCE", force), ("NO_COLOR", no_colour)];
+        let output = command(folder.path(), line).envs(variables).output().unwrap();
+        [output.stdout, output.stderr].concat().contains(&0x1b)
+    };
+
+    assert!(has_colour("run flag.yaml --until 1s", "1", ""));
+    assert!(!has_colour("run flag.yaml --until 1s -o json", "1", ""));
+
+    assert!(has_colour("run nothing", "1", ""));
+    assert!(!has_colour("run nothing", "1", "1"));
+    assert!(!has_colour("run nothing", "0", ""));
+    assert!(!has_colour("run nothing", "", ""));
+}

@@ -33,6 +33,17 @@ impl Stream {
         let is_terminal = is_terminal && crossterm::ansi_support::supports_ansi();
         is_terminal && environment::variable("TERM").as_deref() != Some("dumb")
     }
+
+    /// Source: the convention as CMake's manual gives it, in `envvar/CLICOLOR_FORCE`.
+    fn has_colour(self) -> bool {
+        let is_refused = environment::variable("NO_COLOR").is_some_and(|value| !value.is_empty());
+        if is_refused || matches!(self, Self::Other) {
+            return false;
+        }
+
+        let force = environment::variable("CLICOLOR_FORCE");
+        self.is_terminal() || force.is_some_and(|value| !value.is_empty() && value != "0")
+    }
 }
 
 /// Escapes all that is written to it. Only its own colours reach the terminal as sequences.
@@ -46,9 +57,8 @@ pub(crate) struct Console<'w> {
 impl<'w> Console<'w> {
     pub(crate) fn new(raw: &'w mut dyn Write, stream: Stream) -> Self {
         let is_terminal = stream.is_terminal();
-        let wants_colour = environment::variable("NO_COLOR").is_none_or(|value| value.is_empty());
         let shows_progress = !matches!(stream, Stream::Other) && Stream::Stderr.is_terminal();
-        Self { raw, is_terminal, has_colour: is_terminal && wants_colour, shows_progress }
+        Self { raw, is_terminal, has_colour: stream.has_colour(), shows_progress }
     }
 
     /// Without colour and progress.

@@ -22,6 +22,9 @@ Animate nothing that is only decoration.
 .TP
 .B NO_COLOR
 Draw without colours.
+.TP
+.B CLICOLOR_FORCE
+Print colours into a pipe or a file too, unless this is 0 or NO_COLOR is set.
 "#;
 
 /// One page with a section for each command. clap_mangen alone would refer to a page of each.

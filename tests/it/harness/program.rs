@@ -21,6 +21,7 @@ pub(crate) fn podlab(folder: &Path, line: &str) -> (i32, String) {
         .args(line.split(' '))
         .current_dir(folder)
         .env("PODLAB_DATA", folder)
+        .env_remove("CLICOLOR_FORCE")
         .output()
         .unwrap();
     (
