@@ -4,8 +4,11 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use podlab::session::Input;
+use podlab::engine::SimDuration;
+use podlab::scenario::catalog;
+use podlab::session::{Input, Session};
 use podlab_scenario::own_files::Mirror;
+use podlab_session::undo::{Reach, Redos, undo};
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -257,6 +260,35 @@ fn the_warning_that_nothing_is_saved_outlasts_the_notice_about_copied_files() {
     terminal.sees("~ $").types("typed").sees("typed");
 
     assert!(terminal.screen().contains("cannot be saved"), "{}", terminal.screen());
+}
+
+#[slow]
+#[test]
+fn undo_passes_over_a_file_that_was_deleted_on_the_disk() {
+    let data = with_files(&[("gone", ""), ("kept", "")]);
+    let mut terminal = sandbox(&data);
+    terminal.types("kubectl create cm first\r").sees("first created");
+
+    terminal.types("kubectl create cm slip").sees("cm slip");
+    fs::remove_file(data.path().join("app/gone")).unwrap();
+    terminal.types("\r").sees("slip created");
+
+    terminal.types("undo\r").sees("You are back before: kubectl create cm slip");
+    terminal.types("undo\r").sees("You are back before: kubectl create cm first");
+}
+
+#[test]
+fn undoing_what_was_not_typed_brings_no_line_back_to_the_prompt() {
+    let mut session = Session::open(catalog::find("empty-sandbox").unwrap().unwrap(), 1).unwrap();
+    session.resize_terminal(0, 80, 24);
+    session.type_keys(0, b"echo half".to_vec());
+    session.run_for(SimDuration::from_secs(1));
+    session.kubectl("create configmap slip");
+    session.run_for(SimDuration::from_secs(1));
+
+    undo(&mut session, Reach::LastChange, &mut Redos::default()).unwrap();
+
+    assert!(session.cluster().workstation().terminal(0).unwrap().screen().is_free());
 }
 
 #[slow]

@@ -5,6 +5,7 @@ use podlab_cluster::Input;
 use podlab_cluster::workstation::TERMINALS_MAX;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::fs::Directory;
+use podlab_scenario::own_files::is_removal;
 use podlab_scenario::script::Effect;
 use podlab_scenario::setback::{Harm, Setback};
 use podlab_terminal::ShellState;
@@ -157,6 +158,7 @@ pub fn undo(session: &mut Session, reach: Reach, redos: &mut Redos) -> Option<Un
         None => written_files::root(session).clone(),
     };
     let undone = change.map_or(Undone::Waiting, |change| take_back(session, change));
+    clear_prompts(session);
     written_files::carry_over(session, &left, &earlier);
     super::help::carry_over(session, &left);
     redos.push(left, session);
@@ -188,11 +190,24 @@ fn take_back(session: &mut Session, change: Change) -> Undone {
     let Some(Typed { terminal, line }) = change.typed else { return Undone::OtherAction };
 
     // The line stands at the prompt again, as it did before enter.
+    clear_line(session, terminal);
+    Undone::Command(line)
+}
+
+/// A rewind brings back what was half typed then, and the next command would be appended to it.
+fn clear_prompts(session: &mut Session) {
+    for terminal in 0..TERMINALS_MAX {
+        if session.screen(terminal).is_some_and(|it| it.is_at_prompt() && !it.is_free()) {
+            clear_line(session, terminal);
+        }
+    }
+}
+
+fn clear_line(session: &mut Session, terminal: u8) {
     let state = session.screen(terminal).map(|it| it.shell_state());
     let keys: &[u8] = if state == Some(ShellState::Continuation) { &[CTRL_C] } else { &CLEAR_LINE };
     session.type_keys(terminal, keys.to_vec());
     session.run_for(SimDuration::from_millis(50));
-    Undone::Command(line)
 }
 
 /// The last one that began no later than `until`.
@@ -211,8 +226,9 @@ pub fn last_change(session: &Session, until: SimTime) -> Option<Change> {
 fn is_change(input: &Input) -> bool {
     match input {
         Input::Fault(_) => true,
-        // Saving belongs to the command that has opened the editor.
-        Input::Script(script) => script.text != SAVE_SCRIPT,
+        // Saving belongs to the command that has opened the editor, and no rewind brings a file
+        // back to the learner's computer.
+        Input::Script(script) => script.text != SAVE_SCRIPT && !is_removal(script),
         Input::Kubectl { line, .. } | Input::AtTerminal { line, .. } => changes(line),
         Input::Api { request, .. } => !matches!(request.verb, Verb::Get | Verb::List | Verb::Watch),
         _ => false,

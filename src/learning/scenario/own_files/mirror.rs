@@ -51,6 +51,12 @@ pub fn own_path(name: &str) -> Option<&str> {
     name.strip_prefix(HOME).or_else(|| name.strip_prefix("./"))
 }
 
+/// Whether a script only removes what has gone from the learner's computer.
+#[must_use]
+pub fn is_removal(script: &ScriptInput) -> bool {
+    script.text == REMOVE
+}
+
 impl Mirror {
     /// For a session that has had these inputs so far. It may have been resumed or rewound.
     pub fn after<'i>(inputs: impl Iterator<Item = &'i Input>, cluster: &Cluster) -> Self {

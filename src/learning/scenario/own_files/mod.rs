@@ -17,7 +17,7 @@ use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
 use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
 use gitignore::Rules;
 
-pub use mirror::{Mirror, Update, own_path};
+pub use mirror::{Mirror, Update, is_removal, own_path};
 pub use saving::{SaveError, to_save};
 
 /// Contents by path. The path of a folder ends with `/`, and its content is empty.
