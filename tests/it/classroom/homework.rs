@@ -93,5 +93,6 @@ fn an_earlier_release_may_join_and_an_unknown_one_may_not() {
         server.request("api/join", "", request).0
     };
 
-    assert_eq!(["0.1.0", "0.4.0", "0.5.0", "99.0.0"].map(join), [200, 200, 200, 409]);
+    assert_eq!(["0.1.0", "0.4.0", "0.5.0", "0.6.0"].map(join), [200; 4]);
+    assert_eq!(join("99.0.0"), 409);
 }

@@ -98,7 +98,7 @@ impl Server {
         self.printed("Address").split('/').nth(2).unwrap()
     }
 
-    pub(super) fn teacher_secret(&self) -> &str {
+    pub(crate) fn teacher_secret(&self) -> &str {
         self.printed("Teacher").split_once("#teach=").unwrap().1
     }
 
@@ -119,7 +119,7 @@ impl Server {
     }
 
     /// Null is a GET.
-    pub(super) fn request(&self, path: &str, secret: &str, body: Value) -> (u16, String) {
+    pub(crate) fn request(&self, path: &str, secret: &str, body: Value) -> (u16, String) {
         let path = path.trim_start_matches(self.printed("Address"));
         RUNTIME
             .block_on(self.client().request(

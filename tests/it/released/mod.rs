@@ -2,11 +2,13 @@
 //! commit of that name and never change.
 
 mod adapters;
+mod experiments;
 mod lessons;
 mod machine;
 mod paths;
 mod renamed_pods;
 mod screens;
+mod teaching;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -87,8 +89,27 @@ const V0_5: Release = Release {
     ),
 };
 
+const V0_6: Release = Release {
+    commit: "159b1ad6",
+    attempts: 7,
+    inputs: &[
+        "\"podlab-break\"",
+        "\"podlab-protect\"",
+        "\"writeFile\"",
+        "check\r",
+        "undo",
+        "hand in",
+    ],
+    class_code: "92972C",
+    // The learner has added the sleep, and the teacher's failure keeps the Pod from every node.
+    at_the_seat: (
+        "get pod --field-selector status.phase=Pending -o jsonpath='sleep={..sleep.seconds}'",
+        "sleep=5",
+    ),
+};
+
 /// 0.1 had neither attempts nor classes.
-const RELEASES: [Release; 4] = [V0_2, V0_3, V0_4, V0_5];
+const RELEASES: [Release; 5] = [V0_2, V0_3, V0_4, V0_5, V0_6];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -198,6 +219,7 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
         (V0_3, "hello-pod-2", "1:08"),
         (V0_4, "hello-pod-1", "2:35"),
         (V0_5, "hello-pod-1", "1:25"),
+        (V0_6, "hello-pod-1", "0:40"),
     ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
@@ -309,13 +331,15 @@ fn the_lab_goes_on_and_offers_to_repair_only_the_failure_that_is_left() {
 #[slow]
 #[test]
 fn a_command_that_undo_took_back_stays_undone() {
-    let data = V0_5.data_folder("empty-sandbox-1");
-
-    // The attempt still has the keys of `kubectl create configmap slip`, but not their enter.
-    Terminal::start(data.path(), "play empty-sandbox")
-        .sees("You are back at 0:24")
-        .types("echo has $(kubectl get configmap -o name) only\r")
-        .sees("has configmap/kept configmap/kube-root-ca.crt only");
+    // The attempts still have the keys of `kubectl create configmap slip`, but not their enter.
+    // In 0.6, `kept` was undone too, and `redo` has brought it back.
+    for (release, time) in [(V0_5, "0:24"), (V0_6, "0:37")] {
+        let data = release.data_folder("empty-sandbox-1");
+        Terminal::start(data.path(), "play empty-sandbox")
+            .sees(&format!("You are back at {time}"))
+            .types("echo has $(kubectl get configmap -o name) only\r")
+            .sees("has configmap/kept configmap/kube-root-ca.crt only");
+    }
 }
 
 #[slow]

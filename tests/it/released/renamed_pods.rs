@@ -11,7 +11,7 @@ use podlab::session::attempt::Attempt;
 use podlab::session::grade::Grade;
 use podlab::session::{Fault, Session};
 
-use super::{Release, V0_2, V0_3, V0_4, V0_5};
+use super::{Release, V0_2, V0_3, V0_4, V0_5, V0_6};
 use crate::harness::slow;
 
 /// The attempt in a cluster with one more system Pod on each node, as a later podlab may have.
@@ -74,6 +74,7 @@ fn run(session: &mut Session, line: &str) {
 #[slow]
 #[test]
 fn the_latest_samples_keep_their_points_beside_an_unrelated_daemon_set() {
+    assert_same_points(V0_6);
     assert_same_points(V0_5);
     assert_same_points(V0_4);
 }
