@@ -1,5 +1,7 @@
 //! What stands in the lesson in place of a private value.
 
+use serde_json::Value;
+
 use podlab_engine::SortedMap;
 
 use crate::dump::Dump;
@@ -19,8 +21,12 @@ pub(crate) struct Placeholders {
 
 impl Placeholders {
     pub(crate) fn for_dump(dump: &mut Dump) -> Self {
+        Self::for_objects(dump.objects.values_mut())
+    }
+
+    pub(crate) fn for_objects<'o>(objects: impl Iterator<Item = &'o mut Value>) -> Self {
         let mut taken = 0;
-        for object in dump.objects.values_mut() {
+        for object in objects {
             json::visit_strings(object, "", &mut |_, text| {
                 taken = numbers_in(text).fold(taken, usize::max);
             });

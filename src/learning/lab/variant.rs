@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
-use podlab_import::export::manifests;
+use podlab_import::export::{Withheld, manifests};
 use podlab_model::yaml;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{self, Plan, Target};
@@ -15,7 +15,11 @@ use podlab_scenario::failure::{self, Plan, Target};
 use crate::rehearsal::LabError;
 
 /// What an experiment takes over from the scenario in which it was tried.
-const SURROUNDINGS: [&str; 6] = ["cluster", "settle", "images", "behaviours", "files", "load"];
+const SURROUNDINGS: [&str; 5] = ["cluster", "settle", "images", "behaviours", "load"];
+const OF_PLACEHOLDERS: &str = "\
+# The values of Secrets have been replaced by placeholders. If a program needs a real one, remove
+# that Secret here, and name your own file for it in `spec.manifests`.
+";
 
 /// Masters cannot be added to a running cluster, so the scenario starts anew.
 ///
@@ -54,6 +58,9 @@ pub fn experiment_file(
     }
     spec["timeline"] = json!([entry]);
 
+    let mut objects = manifests(before);
+    let withheld = Withheld::take_from(&mut objects);
+
     // The file has the failure itself only where its name alone would mean something else.
     let original = failure::find(scenario, &plan.failure.name);
     let original = original.map_err(|error| LabError::Refused(error.to_string()))?;
@@ -61,11 +68,22 @@ pub fn experiment_file(
     let repeat = plan.to_repeat();
     if !failure::built_in().contains(original) || !fresh.is_ok_and(|it| it.to_repeat() == repeat) {
         spec["failures"] = json!([repeat.written(original)]);
+        withheld.replace_in(&mut spec["failures"]);
+    }
+
+    // The files may be a user's whole folder, and only a scenario's own failure can need them.
+    if !failure::built_in().contains(original)
+        && let Some(files) = old["spec"].get("files")
+    {
+        spec["files"] = files.clone();
+        withheld.replace_in(&mut spec["files"]);
     }
 
     let file = json!({"apiVersion": old["apiVersion"], "kind": "Scenario", "metadata": {"name": name}, "spec": spec});
-    let documents = [file].into_iter().chain(manifests(before));
-    Ok(Vec::from_iter(documents.map(|it| yaml::write(&it))).join("---\n"))
+    let has_secrets = objects.iter().any(|it| it["kind"] == "Secret");
+    let heading = if has_secrets { OF_PLACEHOLDERS } else { "" };
+    let documents = [file].into_iter().chain(objects);
+    Ok(heading.to_owned() + &Vec::from_iter(documents.map(|it| yaml::write(&it))).join("---\n"))
 }
 
 /// The target by which a plan is made again. A workload may have moved to another node by then, and

@@ -2,6 +2,7 @@
 
 mod images;
 mod objects;
+mod secrets;
 
 use serde_json::Value;
 
@@ -17,6 +18,7 @@ use crate::json::{self, text};
 
 pub use images::Image;
 pub use objects::manifests;
+pub use secrets::Withheld;
 
 /// The folder of the manifests.
 pub const MANIFESTS: &str = "manifests/";
