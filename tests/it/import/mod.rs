@@ -8,6 +8,7 @@ mod completeness;
 mod export;
 mod privacy;
 mod repository;
+mod secrets;
 mod severity;
 
 use std::fs;

@@ -193,7 +193,6 @@ fn guesses_about_images_are_warnings() {
             "volumes: [{name: t, configMap: {name: t}}],",
             templates,
         ),
-        &deployment("tag", "image: 'node:0.10.40'"),
         &deployment("memory", "image: caddy, resources: {limits: {memory: 10Mi}}"),
         &deployment("script", "image: python, args: [python, -c, 'import flask; flask.run()']"),
         &deployment("port", "image: acme/traces, ports: [{containerPort: 9411}]"),
@@ -204,7 +203,6 @@ fn guesses_about_images_are_warnings() {
     warning service/port: target-port-closed, a guess about ports
     warning deployment/memory: oom-needs-more, a guess about memory
     warning deployment/script: container-crashes, a guess about program
-    warning deployment/tag: image-tag-missing, a guess about existence
     warning deployment/templates: probe-wrong-port, a guess about program
     ");
 }
@@ -220,7 +218,7 @@ fn a_guess_hides_no_error_and_what_podlab_runs_in_full_is_no_guess() {
     ];
     assert_snapshot!(problems(&text.concat()), @"
     exit 1
-    warning deployment/hidden: image-tag-missing, a guess about existence
+    error deployment/hidden: image-tag-missing, a guess about existence
     error deployment/name: probe-port-name
     error deployment/path: probe-status
     error deployment/slip: image-repository-missing
@@ -238,4 +236,23 @@ fn a_thin_description_gives_way_to_a_stand_in() {
         deployment("b", "image: 'grafana/grafana:4.2.0', resources: {limits: {memory: 100Mi}}"),
     ];
     assert_snapshot!(problems(&text.concat()), @"exit 0");
+}
+
+#[slow]
+#[test]
+fn a_tag_that_would_not_be_pulled_is_an_error_and_has_not_started() {
+    let text = deployment("web", "image: 'nginx:1.72'");
+    let printed = assert_check(&[("a.yaml", &text)], 1, &["FAIL  deployment/web", "Found 1 error"]);
+    assert!(!printed.contains("has started"), "{printed}");
+}
+
+#[test]
+fn a_strict_check_fails_on_a_warning() {
+    let map = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a: x\n";
+    let data = folder(&[("once.yaml", map), ("twice.yaml", &format!("{map}  a: z\n"))]);
+    assert_eq!(podlab(data.path(), "check app/once.yaml --strict").0, 0);
+
+    let (code, printed) = podlab(data.path(), "check app/twice.yaml --strict -o json");
+    let report: Value = serde_json::from_str(&printed).unwrap();
+    assert_eq!((code, &report["result"], &report["errors"]), (1, &json!("failed"), &json!(0)));
 }

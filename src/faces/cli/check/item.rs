@@ -10,7 +10,7 @@ use podlab_explain::diagnosis::{Aspect, Guess, Message, Value};
 pub(super) enum Severity {
     /// It would fail on a real cluster.
     Error,
-    /// It works but is hardly meant, or it rests on a guess about an image.
+    /// It works but is hardly meant, or it rests on a guess about what an image does.
     Warning,
 }
 
@@ -85,6 +85,14 @@ pub(super) struct Limits {
 pub(super) struct Tally {
     problems: SortedSet<Problem>,
     pub(super) has_untried: bool,
+}
+
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Outcome {
+    Passed,
+    Failed,
+    Incomplete,
 }
 
 impl Item {
@@ -169,6 +177,16 @@ impl Tally {
         for item in sections.iter().flat_map(|section| &section.items) {
             self.has_untried |= matches!(item.status, Status::Untried | Status::Blocked);
             self.problems.extend(item.problem().cloned());
+        }
+    }
+
+    pub(super) fn outcome(&self, is_strict: bool) -> Outcome {
+        if self.count(Severity::Error) > 0 || is_strict && self.count(Severity::Warning) > 0 {
+            Outcome::Failed
+        } else if self.has_untried {
+            Outcome::Incomplete
+        } else {
+            Outcome::Passed
         }
     }
 

@@ -4,18 +4,18 @@ use serde_json::{Value, json};
 
 use podlab_explain::diagnosis::Aspect;
 
-use super::item::{Item, Limits, Section, Severity, Status, Step, Tally};
+use super::item::{Item, Limits, Outcome, Section, Severity, Status, Step, Tally};
 
-pub(super) fn report(ways: &[Value], unread: &Section, limits: &Limits, tally: &Tally) -> Value {
-    let errors = tally.count(Severity::Error);
-    let result = match errors {
-        0 if tally.has_untried => "incomplete",
-        0 => "passed",
-        _ => "failed",
-    };
+pub(super) fn report(
+    ways: &[Value],
+    unread: &Section,
+    limits: &Limits,
+    tally: &Tally,
+    outcome: Outcome,
+) -> Value {
     json!({
-        "result": result,
-        "errors": errors,
+        "result": outcome,
+        "errors": tally.count(Severity::Error),
         "warnings": tally.count(Severity::Warning),
         "ways": ways,
         "unreadable": Vec::from_iter(unread.items.iter().map(|it| &it.what)),

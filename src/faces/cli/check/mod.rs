@@ -16,14 +16,15 @@ use std::path::PathBuf;
 use podlab_app::locale::Locale;
 use podlab_engine::SortedMap;
 use podlab_import::as_written::Way;
-use podlab_scenario::Language;
+use podlab_lab::Secrets;
+use podlab_scenario::{Language, Run};
 
 use super::NOT_MET;
 use super::applied_folder::AppliedFolder;
 use super::args::Format;
 use super::failure::Failure;
 use super::repository::Repository;
-use item::{Item, Limits, Section, Severity, Status, Step, Tally};
+use item::{Item, Limits, Outcome, Section, Severity, Status, Step, Tally};
 use report::Report;
 use running::Trials;
 
@@ -41,9 +42,12 @@ pub(crate) struct Check {
     /// For people or for programs.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     output: Format,
+    /// Fail on warnings too.
+    #[arg(long)]
+    strict: bool,
 }
 
-/// Returns 0 if it has tried everything and found no error.
+/// Returns 0 if it has tried everything and found no error, and with `--strict` no warning.
 pub(super) fn check(
     args: &Check,
     language: Option<Language>,
@@ -79,9 +83,14 @@ pub(super) fn check(
     }
 
     tally.has_untried |= !has_tried;
+    let outcome = tally.outcome(args.strict);
     match args.output {
         Format::Json => {
-            writeln!(report.out, "{}", json::report(&described, &unread[0], &limits, &tally))?;
+            writeln!(
+                report.out,
+                "{}",
+                json::report(&described, &unread[0], &limits, &tally, outcome)
+            )?;
         }
         Format::Text => {
             report.limits(&limits)?;
@@ -89,13 +98,13 @@ pub(super) fn check(
         }
     }
 
-    match tally.count(Severity::Error) {
-        0 if tally.has_untried => Err(Failure::input(match args.output {
+    match outcome {
+        Outcome::Incomplete => Err(Failure::input(match args.output {
             Format::Text => "no error was found, but what is marked with -- could not be tried",
             Format::Json => "no error was found, but not everything could be tried",
         })),
-        0 => Ok(0),
-        _ => Ok(NOT_MET),
+        Outcome::Passed => Ok(0),
+        Outcome::Failed => Ok(NOT_MET),
     }
 }
 
@@ -107,7 +116,12 @@ fn try_way(way: &Way, seed: u64, locale: &Locale, limits: &mut Limits) -> Vec<Se
         Err(error) => return vec![first(vec![Item::new(error.to_string(), Status::Untried)])],
     };
 
-    let commands = applying::commands(&folder, locale, limits);
+    let mut commands = applying::commands(&folder, locale, limits);
+    let secrets = secrets_of(way, &folder.run);
+    for line in commands.iter_mut().flat_map(|it| &mut it.lines) {
+        *line = secrets.hide(line);
+    }
+
     let is_accepted = |it: &Item| it.status == Status::Passed || it.has(Severity::Warning);
     let is_empty = commands.iter().all(|it| it.status == Status::LeftOut)
         || way.objects().next().is_none() && !commands.iter().any(is_accepted);
@@ -122,4 +136,16 @@ fn try_way(way: &Way, seed: u64, locale: &Locale, limits: &mut Limits) -> Vec<Se
         sections.extend(Trials { folder, locale, is_incomplete }.sections(seed, limits));
     }
     sections
+}
+
+/// What the report must not quote. It names files and refused objects too, which no cluster has.
+fn secrets_of(way: &Way, run: &Run) -> Secrets {
+    let mut secrets = Secrets::of(run.cluster());
+    for name in way.objects().filter_map(|it| it["metadata"]["name"].as_str()) {
+        secrets.spare(name);
+    }
+    for source in way.sources() {
+        secrets.spare(&source.command());
+    }
+    secrets
 }

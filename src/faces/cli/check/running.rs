@@ -11,6 +11,7 @@ use podlab_explain::diagnosis::{
     self, Aspect, Culprit, Diagnosis, Guess, Health, Message, Subject, Value,
 };
 use podlab_import::as_written::{Absence, Need, WAIT_MAX, Way, execute, has_placeholder};
+use podlab_lab::Secrets;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_scenario::Run;
 use podlab_session::quoted;
@@ -87,12 +88,18 @@ impl Trials<'_> {
             }
         }
 
+        // That everything starts with stand-ins does not mean that it starts as it is written.
+        let started = &mut sections[0].items;
+        if started.iter().any(|it| it.problem().is_some()) {
+            started.retain(|it| it.status != Status::Passed);
+        }
+
         let restarts = Section { step: Step::Restart, items: self.restarts() };
         let drains = Section { step: Step::Drain, items: self.drains() };
         sections.into_iter().chain([kept, restarts, drains]).collect()
     }
 
-    /// Adds the repositories on whose description a warning rests. Returns whether there are new ones.
+    /// Adds the repositories on whose description a problem rests. Returns whether there are new ones.
     fn doubt_more(&self, sections: &mut [Section], doubted: &mut Vec<String>) -> bool {
         let known = doubted.len();
         let stand_ins = self.folder.stand_ins();
@@ -120,7 +127,8 @@ impl Trials<'_> {
             Section { step: Step::Start { seconds }, items: self.start(&dormant) },
             Section { step: Step::Wake, items: self.wake(&dormant, &mut woken) },
         ];
-        limits.not_modelled.extend(woken.not_modelled());
+        let secrets = self.secrets(&woken.run);
+        limits.not_modelled.extend(woken.not_modelled().iter().map(|note| secrets.hide(note)));
         limits.stand_ins.extend(woken.stand_ins());
         sections
     }
@@ -174,7 +182,8 @@ impl Trials<'_> {
             let name = name_of(&one.subject);
             let found = diagnosis::diagnose(woken.run.cluster(), &one.started);
             match result {
-                Err(error) => Item::error(name, "refused", error.clone()).saying([error]),
+                Err(error) => Item::error(name, "refused", error.clone())
+                    .saying([self.secrets(&woken.run).hide(&error)]),
                 Ok(_) if found.health == Health::Unwell => {
                     self.judge(name, &woken.run, &one.started)
                 }
@@ -256,7 +265,7 @@ impl Trials<'_> {
             }
             _ => self.judge(what, run, subject),
         };
-        item.lines.splice(0..0, output.lines().last().map(str::to_owned));
+        item.lines.splice(0..0, output.lines().last().map(|line| self.secrets(run).hide(line)));
         item
     }
 
@@ -290,17 +299,16 @@ impl Trials<'_> {
         let outside = [&cause.finding].into_iter().chain(causes).find(|it| is_outside(it));
 
         if let Some(call) = outside.filter(|_| does_no_harm) {
-            let why = [self.locale.finding(call), "podlab has no internet.".to_owned()];
+            let why = [self.sentence(run, call), "podlab has no internet.".to_owned()];
             Item::new(what, Status::Noted).saying(why)
         } else if let Some(blank) = blank_behind(problem, run) {
+            let blank = self.secrets(run).hide(&blank);
             Item::new(what, Status::Untried)
                 .saying([format!("{blank:?} has to be filled in first.")])
         } else if is_foreign || outside.is_some() || ABOUT_SURROUNDINGS.contains(&cause.finding.id)
         {
-            let why = [
-                self.locale.finding(&cause.finding),
-                "Your cluster may differ in this.".to_owned(),
-            ];
+            let why =
+                [self.sentence(run, &cause.finding), "Your cluster may differ in this.".to_owned()];
             Item::new(what, Status::Untried).saying(why)
         } else {
             // A Job that has run again has shown more than the Pods that are gone.
@@ -315,16 +323,21 @@ impl Trials<'_> {
 
     fn found(&self, what: String, run: &Run, problem: &Diagnosis, guess: Option<Guess>) -> Item {
         let reason = problem.cause().finding.id;
-        let is_certain = guess.is_none() && !WITHOUT_NODES.contains(&reason);
-        let new = if is_certain { Item::error } else { Item::warning };
-        let item = new(what, reason, cause_of(problem, run))
+        // An image that podlab would not pull is far more often mistyped than unknown to it.
+        let is_doubtful = guess.as_ref().is_some_and(|it| it.about != Aspect::Existence);
+        let is_error = !is_doubtful && !WITHOUT_NODES.contains(&reason);
+        let new = if is_error { Item::error } else { Item::warning };
+        let mut item = new(what, reason, cause_of(problem, run))
             .at(&problem.notes)
             .saying(self.explanation(run, problem));
 
         // Advice that follows from a guess may break what works.
+        if !is_doubtful {
+            item = item.saying(problem.remedies.first().map(|it| self.sentence(run, &it.advice)));
+        }
         match guess {
             Some(guess) => item.resting_on(guess),
-            None => item.saying(problem.remedies.first().map(|it| self.locale.finding(&it.advice))),
+            None => item,
         }
     }
 
@@ -334,6 +347,14 @@ impl Trials<'_> {
             (_, Some(guess)) => Item::warning(what.clone(), "not-ended", what).resting_on(guess),
             (_, None) => Item::new(what, Status::Untried),
         }
+    }
+
+    fn secrets(&self, run: &Run) -> Secrets {
+        super::secrets_of(self.folder.way, run)
+    }
+
+    fn sentence(&self, run: &Run, finding: &Message) -> String {
+        self.locale.finding(&self.secrets(run).hide_in(finding.clone()))
     }
 
     /// The findings from the symptom to the root.
@@ -349,9 +370,11 @@ impl Trials<'_> {
             .iter()
             .map(|link| &link.finding)
             .chain(others.into_iter().take(notes_shown));
-        let mut lines: Vec<String> = findings.map(|finding| self.locale.finding(finding)).collect();
-        lines.extend(found.root.as_ref().map(|root| reader.root_sentence(root)));
-        lines.extend(of_root.into_iter().map(|finding| self.locale.finding(finding)));
+        let mut lines: Vec<String> = findings.map(|finding| self.sentence(run, finding)).collect();
+        lines.extend(
+            found.root.as_ref().map(|root| self.secrets(run).hide(&reader.root_sentence(root))),
+        );
+        lines.extend(of_root.into_iter().map(|finding| self.sentence(run, finding)));
         lines
     }
 }
