@@ -365,7 +365,7 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     await sees("Hello <img src=x onerror=alert(1)>");
     assert.equal(await page.locator("#story img, a[href^=javascript]").count(), 0);
 
-    await drop("endless.yaml", scenario("settle: 100000h\n  steps: [{say: Never}]"));
+    await drop("endless.yaml", scenario("settle: 168h\n  cluster: {nodes: 1000}\n  steps: [{say: Never}]"));
     const notice = page.locator("#notice").filter({ hasText: /did not answer for 20 seconds|ran out of memory/, visible: true });
     for (let seconds = 0; !(await notice.isVisible()); seconds++) {
       assert.ok(seconds < 60, "the page waits for ever");

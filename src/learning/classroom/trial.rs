@@ -7,7 +7,7 @@ use std::task::Poll;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
-use podlab_scenario::load;
+use podlab_scenario::load_stored;
 use podlab_session::attempt::{self, Attempt, Replay};
 
 use super::transcript::Transcript;
@@ -65,7 +65,7 @@ impl TrialReplay {
             Some(replay) => replay,
             None => {
                 let scenario =
-                    load("lesson.yaml", &job.scenario).map_err(|error| error.to_string())?;
+                    load_stored("lesson.yaml", &job.scenario).map_err(|error| error.to_string())?;
                 let replay = Attempt::new(Arc::new(scenario), job.seed).replay();
                 let mut replay = replay.map_err(|error| error.to_string())?.without_checkpoints();
                 replay.extend(&format!("{inputs}{clock}"))?;

@@ -23,7 +23,8 @@ use super::origins::{Origins, SourceText, set_ups};
 use super::paper::Vary;
 use super::scenario::Scenario;
 use super::{
-    board, borrowed_image, bundle, experiment, exported_manifest, notes, pages, size, spec,
+    board, borrowed_image, bundle, empty_values, experiment, exported_manifest, limits, notes,
+    pages, size, spec,
 };
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
@@ -44,7 +45,7 @@ pub fn load_in(folder: &Folder, file: &str, text: &str) -> Result<Scenario, Load
 }
 
 /// Like [`load`], for the text that an attempt or a class has stored: it may have been played with
-/// a tag that has no effect.
+/// what is now refused, such as a tag that has no effect or an empty expectation.
 ///
 /// # Errors
 /// As [`load`].
@@ -113,13 +114,35 @@ pub(super) fn from_document(
     lesson: SourceText,
     mut document: Value,
 ) -> Result<Scenario, LoadFailure> {
+    let scenario = bundled(folder, lesson, &mut document)?;
+
+    // Earlier releases have played such files, so a stored text is not held to this.
+    empty_values::refuse(&document, &scenario.origins)?;
+    if let Some(flaw) = limits::too_long_a_past(&scenario.format) {
+        return Err(flaw.located(&scenario.origins));
+    }
+    Ok(scenario)
+}
+
+/// Like [`read`], for a text that is made from a loaded scenario, which may be a stored one.
+pub(super) fn read_derived(file: &str, text: &str) -> Result<Scenario, LoadError> {
+    let (lesson, mut document) = only_document(file, text, documents(file, text)?)?;
+    Ok(bundled(None, lesson, &mut document)?)
+}
+
+/// Puts the files that `document` names into it, and reads the result.
+fn bundled(
+    folder: Option<&Folder>,
+    lesson: SourceText,
+    document: &mut Value,
+) -> Result<Scenario, LoadFailure> {
     let file = &*Arc::clone(&lesson.file);
-    let Some(moved) = bundle::include(folder, &lesson, &mut document)? else {
-        return scenario(lesson.clone(), Origins::new(lesson, SortedMap::new()), &document);
+    let Some(moved) = bundle::include(folder, &lesson, document)? else {
+        return scenario(lesson.clone(), Origins::new(lesson, SortedMap::new()), document);
     };
 
     // What is played is read from the new text, as each replay will read it.
-    let text = yaml::write(&document);
+    let text = yaml::write(document);
     let (bundled, document) = only_document(file, &text, documents(file, &text)?)?;
     scenario(bundled, Origins::new(lesson, moved), &document)
 }
@@ -211,6 +234,9 @@ fn scenario(
     let document = &*first_paper(&origins, document)?;
     let mut file: ScenarioFile = from_value(with_node_pools(document))
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
+    if let Some(flaw) = limits::too_many_machines(&file.spec) {
+        return Err(flaw.located(&origins));
+    }
 
     let is_written = |field: &str| document["spec"].get(field).is_some();
     let lacks = |field| {

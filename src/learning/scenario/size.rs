@@ -13,7 +13,7 @@ use serde_json::Value;
 use podlab_model::yaml;
 
 use super::language_tag::translation;
-use super::load::{LoadError, read};
+use super::load::{LoadError, read_derived};
 use super::load_failure::{Flaw, LoadFailure};
 use super::notes::text_with_notes;
 use super::scenario::Scenario;
@@ -98,7 +98,8 @@ impl SmallSize {
         spec.as_object_mut().expect("it was decoded before").remove("small");
         self.apply(spec);
 
-        read(&full.source, &yaml::write(&document)).map_err(|error| in_small_size(full, error))
+        read_derived(&full.source, &yaml::write(&document))
+            .map_err(|error| in_small_size(full, error))
     }
 }
 

@@ -323,3 +323,48 @@ fn a_dead_node_is_measured_by_the_workload_that_it_hits_hardest() {
     let output = Vec::from_iter(output.split_whitespace()).join(" ");
     assert!(code == 1 && output.contains("db had no ready Pod for 2"), "{output}");
 }
+
+#[test]
+fn an_empty_value_in_an_entry_is_a_mistake_with_its_line() {
+    for (written, name) in [
+        ("expect: {requestsLost: , recovered: true}", "requestsLost"),
+        ("expect: {recovered: null}", "recovered"),
+        ("expect:", "expect"),
+        ("target:", "target"),
+        ("for:", "for"),
+    ] {
+        let spec = format!("timeline:\n  - at: 1s\n    {written}\n    break: sigterm");
+        let (code, output) = run(&experiment(&spec), "");
+        let message = format!("`{name}` has no value");
+        assert!(
+            code == 2 && output.contains("day.yaml:7:") && output.contains(&message),
+            "{output}"
+        );
+    }
+}
+
+#[test]
+fn a_field_that_is_null_on_purpose_and_a_stored_empty_expectation_still_load() {
+    let text = experiment("timeline: [{at: 1s, break: sigterm, for: null, expect: ~}]");
+    podlab_scenario::load("day.yaml", &text).unwrap();
+
+    let text = experiment("timeline: [{at: 1s, break: sigterm, expect: {recovered: }}]");
+    podlab_scenario::load_stored("day.yaml", text.split_once("---").unwrap().0).unwrap();
+}
+
+#[test]
+fn a_number_that_would_take_hours_is_refused_when_the_file_is_read() {
+    for (spec, limit) in [
+        ("settle: 10000h", "at most 168h"),
+        ("timeline: [{at: -10000h, run: [date]}]\n  title: A\n  steps: [{say: A}]", "at most 168h"),
+        ("cluster: {nodes: 1000000}", "more than the 5000"),
+        ("cluster: {controlPlanes: 1000000}", "use 1 to 5"),
+    ] {
+        let (code, output) =
+            podlab(folder_with("day.yaml", &experiment(spec)).path(), "lint day.yaml");
+        assert!(code != 0 && output.contains(limit), "{spec}: {output}");
+
+        let error = podlab_scenario::load("day.yaml", &experiment(spec)).err();
+        assert!(error.is_some_and(|it| it.line == 5 && it.message.contains(limit)), "{spec}");
+    }
+}
