@@ -180,7 +180,12 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
     let idle = SimDuration::from_secs(u64::from(run.scenario().spec().minutes) * 60).min(IDLE_MAX);
     run.enter_all_hosts()?;
     let is_solved = run.run_until_solved(idle);
-    let missed: String = run.timeline_failures().iter().map(|why| format!("\n{why}")).collect();
+    // Each try of a setup that has failed would be listed as a script of the timeline.
+    let failures = match troubles(run.lesson()) {
+        [] => run.timeline_failures(),
+        troubles => troubles.to_vec(),
+    };
+    let missed: String = failures.iter().map(|why| format!("\n{why}")).collect();
 
     let lesson = run.lesson();
     let mut on_hosts = lesson.hosts().map(|(step, _)| step);

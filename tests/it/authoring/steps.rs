@@ -119,6 +119,45 @@ fn the_solutions_of_the_steps_prove_the_lesson_and_a_setup_that_fails_is_reporte
 }
 
 #[test]
+fn a_setup_that_has_failed_goes_on_once_it_can_and_its_goal_waits() {
+    // A second `create` would fail, and the last entry needs the variable.
+    let setup =
+        "node=node-1, kubectl create cm once, kubectl get cm repaired, fault NodeDown $node";
+    let lesson = STAGED.replace("wait 2s, fault NodeDown node-1", setup);
+    let mut session = Session::open(Arc::new(load("a.yaml", &lesson).unwrap()), 1).unwrap();
+    session.kubectl("create configmap flag --from-literal=is=red");
+    session.run_for(SimDuration::from_secs(60));
+    assert_eq!((session.lesson().current(), troubles(session.lesson()).len()), (1, 1));
+
+    let mut skipping = session.clone();
+    assert!(catch_up(&mut skipping, &way_to(session.scenario(), 2, 1).unwrap()));
+    assert_eq!(skipping.lesson().current(), 2);
+
+    session.kubectl("create configmap repaired");
+    session.run_for(SimDuration::from_secs(8));
+    assert!(!has_power(&session) && session.lesson().current() == 1 && !session.lesson().is_lost());
+}
+
+#[test]
+fn a_failure_that_a_setup_could_not_cause_is_caused_after_the_repair() {
+    let failures = "  failures:
+  - {name: lower, target: cluster, title: A, say: B, run: [kubectl get cm repaired, kubectl delete cm flag]}
+  steps:";
+    let lesson = STAGED
+        .replace("  steps:", failures)
+        .replace("wait 2s, fault NodeDown node-1", "wait 1s")
+        .replace("kubectl delete configmap flag", "kubectl create cm once, fault lower, wait 1s");
+    let mut session = Session::open(Arc::new(load("a.yaml", &lesson).unwrap()), 1).unwrap();
+
+    for name in ["flag --from-literal=is=red", "repaired", "flag"] {
+        assert!(!session.lesson().is_solved(), "it is solved without {name}");
+        session.kubectl(&format!("create configmap {name}"));
+        session.run_for(SimDuration::from_secs(20));
+    }
+    assert!(session.lesson().is_solved(), "{:?}", troubles(session.lesson()));
+}
+
+#[test]
 fn a_goal_that_holds_because_its_setup_has_failed_is_not_blamed() {
     let lesson = lesson_with(&[
         ("mode: slow", "mode: fast"),

@@ -102,6 +102,9 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
         ("task-read", Vec::new(), go_on(Meaning::Key))
     } else if lesson.is_behind() {
         ("task-done", Vec::new(), go_on(Meaning::Good))
+    } else if let Some(error) = podlab_scenario::step_scripts::setup_error(lesson) {
+        let text = format!("{} ({error})", context.text("task-setting-up"));
+        ("task-task", Vec::new(), Next::Advice(text, Meaning::Warning, None))
     } else if podlab_scenario::step_scripts::is_busy(lesson) {
         (
             "task-task",
