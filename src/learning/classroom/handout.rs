@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use podlab_model::yaml;
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, notes, paper};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
@@ -103,7 +104,10 @@ impl ClassLesson {
     fn without_texts(&self, disclosed: &Disclosed) -> Value {
         let mut document = self.document.clone();
         let spec = &mut document["spec"];
-        spec["solutions"] = json!([]);
+        // Even an empty list would make a lesson of an experiment.
+        if !is_stepless(&self.scenario) {
+            spec["solutions"] = json!([]);
+        }
         // A class plays one size, and the values of the other could give answers away.
         if let Some(spec) = spec.as_object_mut() {
             spec.remove("small");

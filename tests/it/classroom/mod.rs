@@ -12,6 +12,7 @@ mod failover;
 mod guests;
 mod hidden_screens;
 mod homework;
+mod kinds;
 mod load;
 mod own_pace;
 mod panics;

@@ -88,6 +88,13 @@ impl Room {
     }
 
     pub(super) fn sit_down(&mut self, saved: SavedSeat) -> usize {
+        let seat = self.connect(saved);
+        self.does(seat, "", r" \d/\d ");
+        seat
+    }
+
+    /// Starts a seat's app, and does not wait for its lesson.
+    pub(super) fn connect(&mut self, saved: SavedSeat) -> usize {
         let mut app = at_home();
         let device = Rc::clone(&self.saved);
         let transport = self.server.client().into_transport(RUNTIME.handle().clone());
@@ -95,7 +102,6 @@ impl Room {
         let client = SeatClient::new(Box::new(recording), random_number(), saved);
         app.join_class(client, Box::new(move |text| Ok(_ = device.replace(text.to_owned()))));
         self.apps.push(app);
-        self.does(self.apps.len() - 1, "", r" \d/\d ");
         self.apps.len() - 1
     }
 
