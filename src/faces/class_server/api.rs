@@ -20,6 +20,7 @@ use podlab_classroom::event::{Event, no_such_seat};
 use podlab_classroom::failures::{self, FailureOrder};
 use podlab_classroom::graded;
 use podlab_classroom::guests::{self, Merge};
+use podlab_classroom::presence;
 use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
     ClientId, EARLIER_PODLAB_VERSIONS, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
@@ -414,6 +415,11 @@ impl Server {
             Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
             None if let Some(event) = plea => self.replica.commit(event, mark).await?,
             None => {
+                let sign = presence::sign_of_life(&self.replica.class(), client, now());
+                if let Some(event) = sign {
+                    self.replica.commit(event, mark).await?;
+                }
+
                 self.replica
                     .wait(TEACHER_POLL_TIME, move |class| {
                         class.version > since || !class.has_passed(mark)

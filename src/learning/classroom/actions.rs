@@ -189,6 +189,7 @@ impl Class {
         action: TeacherAction,
     ) -> Result<(), Refusal> {
         let teacher = self.teachers.entry(client).or_default();
+        teacher.seen_at = now;
         match action {
             // The order was sent again because its answer was lost.
             TeacherAction::Order { serial, .. } if serial <= teacher.last_serial => {}
@@ -224,12 +225,16 @@ impl Class {
             TeacherAction::Watch(watched) => {
                 let before = std::mem::replace(&mut teacher.watched, watched);
                 for id in before.into_iter().chain(watched) {
+                    let is_watched = self.teachers.values().any(|it| it.watched == Some(id));
                     let Ok(seat) = self.notified_seat(id) else { continue };
-                    seat.is_watched = Some(id) == watched;
+                    seat.is_watched = is_watched;
                     seat.taken_over_by = None;
                 }
             }
             TeacherAction::Show(screen) => {
+                for (id, teacher) in &mut self.teachers {
+                    teacher.is_sharing = *id == client && screen.is_some();
+                }
                 self.screen = screen;
                 self.broadcast_version = self.version;
             }

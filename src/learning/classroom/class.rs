@@ -98,6 +98,12 @@ pub(super) struct Teacher {
     #[serde(default)]
     pub last_failure: u64,
     pub watched: Option<SeatId>,
+    /// Whether the shared screen is this app's.
+    #[serde(default)]
+    pub is_sharing: bool,
+    /// The time of its last action or [sign of life](super::presence).
+    #[serde(default)]
+    pub seen_at: u64,
 }
 
 /// One attendee.

@@ -12,7 +12,7 @@
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
 //! [`roster`], [`guests`], [`failures`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`];
-//! for the room [`blackboard`], [`standing`], [`answers`].
+//! for the room [`blackboard`], [`standing`], [`answers`], [`presence`].
 
 mod actions;
 pub mod answers;
@@ -31,6 +31,7 @@ pub mod graded;
 pub mod guests;
 pub mod handout;
 pub mod papers;
+pub mod presence;
 pub mod programme;
 pub mod protocol;
 pub mod recovery;

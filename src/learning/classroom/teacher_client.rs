@@ -414,6 +414,12 @@ impl TeacherClient {
             };
         }
 
+        // The server has taken this app for gone, as when a laptop was closed for a while.
+        let is_watching = self.watched.is_some_and(|seat| self.seats.contains_key(&seat));
+        if is_watching && view.attempt.is_none() && self.attempt.is_some() {
+            self.watch(self.watched);
+        }
+
         if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched)
         {
             AttemptCopy::receive(

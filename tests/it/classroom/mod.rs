@@ -18,6 +18,7 @@ mod own_pace;
 mod panics;
 #[cfg(unix)]
 mod postgres;
+mod presence;
 mod programme;
 mod records;
 mod resending;

@@ -2,14 +2,17 @@
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use anyhow::{Context, Result};
+use serde_json::json;
+use tokio::time::timeout;
 
 use podlab_class_server::client::Client;
 use podlab_class_server::results::file_name;
 use podlab_class_server::secret::random_number;
 use podlab_class_server::server::ATTEMPTS_PATH;
-use podlab_classroom::protocol::AttemptId;
+use podlab_classroom::protocol::{AttemptId, ClientId, Request, TEACHER_PATH, TeacherAction};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::LanguageTag;
 use podlab_session::attempt::Header;
@@ -20,6 +23,8 @@ use super::{Connection, ask, runtime, trial_process};
 use crate::attempt_folder::AttemptFolder;
 use crate::failure::Failure;
 use crate::{environment, files, play};
+
+const LEAVE_TIME_MAX: Duration = Duration::from_secs(1);
 
 #[derive(Debug, clap::Args)]
 pub struct Teach {
@@ -68,17 +73,27 @@ pub fn teach(
     let mut app =
         play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
     let network_error = NetworkError::default();
-    let transport = network_error.watch(client.into_transport(runtime.handle().clone()));
-    let teacher = TeacherClient::new(transport, random_number(), secret);
+    let transport = network_error.watch(client.clone().into_transport(runtime.handle().clone()));
+    let id = random_number();
+    let teacher = TeacherClient::new(transport, id, secret.clone());
     app.teach_class(teacher.with_trials(trial_process::start));
     if let Some(data) = environment::data_folder() {
         let folder = AttemptFolder::new(data.join("demonstrations"));
         demonstration::keep_in(&mut app, Box::new(folder));
     }
 
-    play::run_on_terminal(&mut app)?;
+    let outcome = play::run_on_terminal(&mut app);
+    runtime.block_on(leave_seat(&client, id, &secret));
+    outcome?;
     network_error.report();
     Ok(0)
+}
+
+/// If this does not arrive, the server notices a little later that the app is gone.
+async fn leave_seat(client: &Client, id: ClientId, secret: &str) {
+    let action = Some(TeacherAction::Watch(None));
+    let body = json!(Request { client: id, since: u64::MAX, have: None, action }).to_string();
+    drop(timeout(LEAVE_TIME_MAX, client.request(TEACHER_PATH, secret, Some(body))).await);
 }
 
 async fn export(client: &Client, secret: &str, ids: &[AttemptId], folder: &Path) -> Result<()> {
