@@ -1,0 +1,208 @@
+//! Judges what `podlab run` reports about drawn experiments, by playing each again.
+//!
+//! It must share no code with the lab, or the two could be wrong alike.
+//! `docs/how-it-works/testing.md` lists its environment variables.
+
+mod application;
+mod case;
+mod costs;
+mod facts;
+mod harms;
+mod lanes;
+mod sentences;
+mod testimony;
+mod twins;
+mod witness;
+
+use std::cell::RefCell;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use podlab_network::load::LoadStats;
+use serde_json::Value;
+
+use crate::harness::{program, sweep};
+use case::Case;
+use testimony::{Period, SLACK, Testimony};
+use twins::Twin;
+
+#[test]
+#[expect(clippy::print_stdout, reason = "a long run shows each finding at once")]
+fn the_report_of_an_experiment_agrees_with_what_kubectl_and_the_clients_see() {
+    let seeds = setting("PODLAB_JUDGE_SEEDS").unwrap_or_else(|| sweep("1-3", "1-40").to_owned());
+    let (first, last) = seeds.split_once('-').unwrap_or((&seeds, &seeds));
+    let scratch = tempfile::tempdir().unwrap();
+    let folder = setting("PODLAB_JUDGE_FOLDER").map_or(scratch.path().to_owned(), PathBuf::from);
+    std::fs::create_dir_all(&folder).unwrap();
+
+    let mut failed = Vec::new();
+    for seed in first.parse::<u64>().unwrap()..=last.parse().unwrap() {
+        let findings = judge(seed, &folder).unwrap_or_else(|error| vec![error]);
+        for finding in &findings {
+            println!("seed {seed}: {finding}");
+        }
+        if !findings.is_empty() {
+            failed.push(seed);
+        }
+    }
+    assert!(failed.is_empty(), "{} of the seeds {seeds} have findings: {failed:?}", failed.len());
+}
+
+#[expect(clippy::disallowed_methods, reason = "whoever runs the test chooses its cases")]
+fn setting(name: &str) -> Option<String> {
+    std::env::var(name).ok()
+}
+
+fn judge(seed: u64, folder: &Path) -> Result<Vec<String>, String> {
+    let trial = Trial::hold(Case::draw(seed), &folder.join(format!("{seed}.yaml")))?;
+    let mut findings = trial.findings.take();
+    if let Some(twin) = Twin::of(seed) {
+        let other = Trial::hold(twin.write(&trial), &folder.join(format!("{seed}-twin.yaml")))?;
+        twin.compare(&trial, &other);
+        findings.extend(other.findings.take().iter().map(|it| format!("twin {twin:?}: {it}")));
+    }
+    Ok(findings)
+}
+
+/// What the program has said about a case, and what the witness has seen.
+struct Trial {
+    case: Case,
+    report: Value,
+    exit_code: i32,
+    seen: Testimony,
+    findings: RefCell<Vec<String>>,
+}
+
+/// Like `assert!`, but the trial goes on.
+macro_rules! require {
+    ($trial:expr, $condition:expr, $($finding:tt)+) => {{
+        let holds: bool = $condition;
+        if !holds {
+            $trial.find(format!($($finding)+));
+        }
+    }};
+}
+use require;
+
+impl Trial {
+    /// Fails if the program gives no report.
+    fn hold(case: Case, file: &Path) -> Result<Self, String> {
+        std::fs::write(file, case.yaml()).unwrap();
+        let mut command = Command::new(program());
+        command.arg("run").arg(file).args([
+            "--seed",
+            &case.seed.to_string(),
+            "-o",
+            "json",
+            "--lang",
+            "en",
+        ]);
+        let output = command.env("PODLAB_DATA", file.parent().unwrap()).output().unwrap();
+
+        let printed = String::from_utf8(output.stdout).unwrap();
+        let report = printed
+            .lines()
+            .last()
+            .and_then(|it| it.parse::<Value>().ok())
+            .filter(|it| it["failures"].is_array());
+        let (Some(report), Some(exit_code)) = (report, output.status.code()) else {
+            return Err(format!("there is no report: {}", String::from_utf8_lossy(&output.stderr)));
+        };
+        std::fs::write(file.with_extension("json"), report.to_string()).unwrap();
+
+        let seen = witness::watch(&case, &report);
+        let trial = Self { case, report, exit_code, seen, findings: RefCell::default() };
+        costs::check(&trial);
+        if setting("PODLAB_JUDGE_COSTS_ONLY").is_none() {
+            trial.check_recording();
+        }
+        Ok(trial)
+    }
+
+    fn check_recording(&self) {
+        if let Some(field) =
+            ["total", "lanes", "commands", "ending"].iter().find(|it| self.report[it].is_null())
+        {
+            return self.find(format!("the report has no `{field}`"));
+        }
+        self.check_total();
+        self.check_commands();
+        lanes::check(self);
+        harms::check(self);
+        sentences::check_lines(self);
+        sentences::check_ending(self);
+    }
+
+    fn check_total(&self) {
+        let (seen, total) = (&self.seen, &self.report["total"]);
+        let (sent, lost) =
+            (seen.count(None, seen.since(0.0), LoadStats::total), seen.lost(None, seen.since(0.0)));
+        require!(
+            self,
+            number(&total["requestsSent"]) == sent && number(&total["requestsLost"]) == lost,
+            "the total is {total}, and the clients have lost {lost} of {sent}"
+        );
+
+        let explained: f64 = self.accounts().map(|it| number(&it["requestsLost"])).sum();
+        let unexplained = number(&total["requestsUnexplained"]);
+        require!(
+            self,
+            explained + unexplained == lost,
+            "the entries lose {explained} requests and {unexplained} are unexplained, but the clients have lost {lost}"
+        );
+
+        let least = self.case.entries.last().unwrap().at + 120.0;
+        require!(
+            self,
+            seen.end >= least && (number(&total["seconds"]) - seen.end).abs() < SLACK,
+            "the run ends at {} s, with {total}",
+            seen.end
+        );
+    }
+
+    fn check_commands(&self) {
+        for entry in &self.case.entries {
+            for line in
+                list(&entry.fields["run"]).iter().map(text).filter(|it| it.starts_with("kubectl"))
+            {
+                let told = list(&self.report["commands"])
+                    .iter()
+                    .find(|it| it["command"] == line && number(&it["atSeconds"]) == entry.at);
+                let differs = |told: &Value| {
+                    self.seen.ever(&format!("command/{line}"), Period::around(entry.at), |it| {
+                        it["exitCode"] != told["exitCode"] || it["output"] != told["output"]
+                    })
+                };
+                require!(
+                    self,
+                    told.is_some_and(|it| !differs(it)),
+                    "`{line}` has not ended as in {told:?}"
+                );
+            }
+        }
+    }
+
+    /// The entries that have costs.
+    fn accounts(&self) -> impl Iterator<Item = &Value> {
+        list(&self.report["failures"]).iter().filter(|it| it["requestsLost"].is_number())
+    }
+
+    fn find(&self, finding: String) {
+        self.findings.borrow_mut().push(finding);
+    }
+}
+
+/// Kubernetes leaves out an empty list.
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Kubernetes leaves out an empty text.
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or("")
+}
+
+#[track_caller]
+fn number(value: &Value) -> f64 {
+    value.as_f64().expect("the report has a number here")
+}
