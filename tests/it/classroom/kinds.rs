@@ -18,7 +18,6 @@ fn a_seat_opens_every_kind_of_scenario() {
     let kinds = [&stories[..], &sandboxes, &exams, &["night-1", "incident-1"]].concat();
 
     for name in kinds.into_iter().chain(experiment_names().step_by(sweep(10, 1))) {
-        println!("{name}");
         let mut room = Room::with(&[NO_FIRST_LESSON, name]);
         let seat = room.connect(SavedSeat::new(room.server.join("Ada")));
         room.until(|apps| apps[seat].session().is_some());
