@@ -91,11 +91,18 @@ pub(super) fn of_learner(cluster: &Cluster, lesson: &Lesson) -> Result<Choice, E
 /// Those that bring the application of a cluster about in another simulated one.
 #[must_use]
 pub fn manifests(cluster: &Cluster) -> Vec<Value> {
-    let kinds = KINDS.split(' ').chain(["StorageClass"]).filter_map(Kind::from_word);
-    let objects = kinds.flat_map(|kind| cluster.objects(kind));
+    let kinds = KINDS
+        .split(' ')
+        .chain(["StorageClass", "CustomResourceDefinition"])
+        .filter_map(Kind::from_word);
+    // Without its pool of addresses, for example, a load balancer would serve nobody.
+    let objects = kinds.chain(custom_kinds(cluster)).flat_map(|kind| cluster.objects(kind));
     let own = objects.filter(|it| match it.kind() {
         // An add-on, or a StatefulSet, would make these again.
-        Kind::StorageClass | Kind::ClusterRole | Kind::PersistentVolumeClaim => is_installed(it),
+        Kind::StorageClass
+        | Kind::CustomResourceDefinition
+        | Kind::ClusterRole
+        | Kind::PersistentVolumeClaim => is_installed(it),
         Kind::Namespace => !is_system_namespace(it.name()) || is_installed(it),
         _ => is_of_application(it),
     });
