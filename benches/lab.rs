@@ -30,7 +30,8 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
 
     bencher.bench_local(|| {
         let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
-        let outcome = Rehearsal::new(&cluster, &plan).finish().expect("it can be caused").outcome();
+        let outcome =
+            Rehearsal::new(&cluster, &plan).patient().finish().expect("it can be caused").outcome;
         Comparison::new(Arc::clone(run.scenario()), &cluster, plan, outcome).finish()
     });
 }
@@ -40,4 +41,47 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
 fn bad_day() -> Programme {
     let scenario = catalog::find("bad-day").expect("it loads").expect("it comes with podlab");
     Programme::finished(Run::open(scenario, 1).expect("it opens"))
+}
+
+/// An experiment in which a Pod is deleted every half minute, with each workload in turn.
+fn generated(entries: usize, workloads: usize, minutes: usize) -> Programme {
+    let timeline = String::from_iter((0..entries).map(|it| {
+        format!("{{at: {}s, break: sigterm, target: app-{}}},", 30 * it + 1, it % workloads)
+    }));
+    let mut text = format!(
+        "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: day}}\n\
+         spec: {{duration: {minutes}m, timeline: [{timeline}]}}\n"
+    );
+    for number in 0..workloads {
+        text += &WORKLOAD.replace("NAME", &format!("app-{number}"));
+    }
+
+    let scenario = podlab_scenario::load("day.yaml", &text).expect("it loads");
+    Programme::finished(Run::open(Arc::new(scenario), 1).expect("it opens"))
+}
+
+const WORKLOAD: &str = "---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: NAME}
+spec:
+  selector: {matchLabels: {app: NAME}}
+  template: {metadata: {labels: {app: NAME}}, spec: {containers: [{name: main, image: nginx}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: NAME}, spec: {selector: {app: NAME}, ports: [{port: 80}]}}
+";
+
+#[divan::bench(args = [10, 100], sample_count = 3)]
+fn entries(count: usize) -> Programme {
+    generated(count, 1, count / 2)
+}
+
+#[divan::bench(args = [10, 100], sample_count = 3)]
+fn workloads(count: usize) -> Programme {
+    generated(4, count, 3)
+}
+
+#[divan::bench(args = [10, 100], sample_count = 3)]
+fn minutes(count: usize) -> Programme {
+    generated(4, 1, count)
 }

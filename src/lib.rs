@@ -126,7 +126,7 @@
 //! | | [`scenario`] | lessons and experiments in YAML: load, lint, grade, test |
 //! | | `import` | makes a lesson of a cluster's dump, finds the ways to deploy a repository, and exports a learner's shop |
 //! | | [`session`] | the façade: one learner, one cluster, one journal |
-//! | | `lab` | the account of a failure, the same failure with protections in copies of the cluster, and the results of an experiment |
+//! | | `lab` | the recording of a run, the account of each failure in it, and the same failure with protections in copies of the cluster |
 //! | | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | | [`app`](podlab_app) | what a learner can see and do: state, actions, keys, guidance, wording and the content of panes; it does not know ratatui |
 //! | `faces/` | [`tui`] [`wire`] [`class_server`] [`cli`] | the screens and their stack, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |

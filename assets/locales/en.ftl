@@ -1581,21 +1581,15 @@ lab-lost = Visitors lost { $lost } of { $sent } requests.
 lab-lost-so-far = Visitors have lost { $lost } of { $sent } requests so far.
 lab-lost-by-client = At each address: { $clients }.
 lab-lost-of-client = `{ $name }` { $lost } of { $sent }
-lab-lost-before = Requests were already being lost before this failure.
-lab-lost-none = Visitors noticed nothing.
-lab-outage = { $name } had no ready Pod for { $time }.
-lab-read-only = kubectl could change nothing for { $time }.
+lab-lost-none = It cost none of the visitors' { $sent } requests.
 lab-stopped = The container took { $time } to stop.
-lab-data-gone = The data is lost.
 lab-data-may-have-copies = The other replicas may have copies of it, which podlab cannot tell.
-lab-check-failed = The Pods are healthy, but the last command has failed.
 lab-recovered = It took { $time } to recover.
-lab-unharmed = The application stayed healthy.
+lab-unharmed = No harm was measured.
 lab-lasts = This does not recover by itself.
 lab-open = It has not recovered in { $time }.
 lab-stand-in = A stand-in ran for { $images }. It starts at once and exits on SIGTERM, so the real program may give another result.
 lab-unreached = No request reaches { $name }, so what visitors would lose by this was not measured.
-lab-lost-by-others = No request reaches { $name }, so these losses come from other workloads that were hit too.
 lab-name-a-path = If it speaks HTTP, `--path /PATH` names a page that it answers.
 lab-no-symptom = The symptom did not appear: { $symptom ->
     [pending] no Pod stayed Pending.
@@ -1637,7 +1631,7 @@ lab-note-exit = exit code { $code }
 lab-note-lost = requests lost: { $lost }
 lab-note-trying = being tried in a copy
 lab-note-after-cure = (recovered { $time } after the repair)
-lab-empty-node = No Pod of the application runs there.
+lab-empty-node = No Pod of the application runs on { $node }.
 lab-own-value = The bar is for the suggested value. The next run measures yours.
 lab-note-other-instants = at other instants
 lab-note-cached = with no image to pull
@@ -1661,8 +1655,6 @@ lab-all-stays-ready = stays ready
 lab-all-lost = { $lost } lost
 lab-all-down = { $time } down
 lab-all-killed = SIGKILL
-lab-all-data = data lost
-lab-all-failed-stop = stops badly
 lab-all-blocked = blocked
 lab-all-lasts = stays broken
 lab-all-stuck = is stuck
@@ -1718,7 +1710,7 @@ key-lab-open = open the lab
 key-lab-cause = break it
 key-lab-repair = repair it
 lab-earlier = Already broken before: { $finding }
-lab-lost-anyway = { $lost } requests were lost for another reason, and are not counted.
+lab-lost-anyway = Meanwhile { $lost } requests were lost that are counted for something else.
 lab-no-further-harm = It did no further harm.
 lab-repairing = podlab repairs the last failure first, and waits until all is well.
 lab-repairs-first = This is repaired first: { $titles }.
@@ -1743,7 +1735,7 @@ experiment-visitors-outside = { $rate ->
    *[other] { $rate } visitors a second call
 } { $url }.
 experiment-no-visitors = There are no visitors, so lost requests are not measured.
-experiment-no-service = They come by themselves to a Service that answers HTTP, and `load` sends them to any URL.
+experiment-no-service = They come to any Service that answers HTTP, and `load` sends them to a URL.
 experiment-no-load = `load` sends some to a URL.
 experiment-next-title = Next, at { $clock }: { $title }
 experiment-ready = { $ready } of { $wanted } ready
@@ -1789,16 +1781,10 @@ experiment-why-no-check = this failure has no command that checks its result.
 experiment-why-lasts = the failure lasts, so its cost has no end. `for` repairs it.
 experiment-why-hidden = something else did the same harm meanwhile. Repair that first, or give this entry a later time.
 experiment-not-measured = not measured
-experiment-so-far = { $lost } so far
 experiment-impossible = could not happen
 experiment-unfinished = not yet
 experiment-not-begun = did not begin
-experiment-by-repair = { $time }, by its repair
-experiment-data-lost = { $time }, data lost
-experiment-only-check-failed = a command failed
-experiment-check-failed = { $time }, a command failed
 experiment-why-unreached = no request reaches the workload, and a stand-in calls nobody. Expect `secondsWithoutPod` instead.
-experiment-overtaken = A later failure overlaps this one. This account tells what would have happened without it.
 experiment-unwell = Broken from the start: { $finding }
 experiment-some-impossible = { $count ->
     [one] 1 failure could not happen.
@@ -1820,8 +1806,157 @@ experiment-next = in { $time }
 experiment-plain-next = Next: { $title }. `wait 30s` lets time pass.
 experiment-column-failure = failure
 experiment-column-target = target
-experiment-column-recovery = recovered after
-experiment-column-expected = expected
+lab-more-harms = There are { $count } more harms of these kinds.
+lab-more-pods = { $count ->
+    [one] (Another Pod at { $last }.)
+    *[other] ({ $count } more Pods, until { $last }.)
+    }
+lab-more-times = { $count ->
+    [one] (Again at { $last }.)
+    *[other] ({ $count } more times, until { $last }.)
+    }
+lab-who-pods = { $count } Pods of { $name }
+lab-who-nodes = { $count } machines
+lab-who-requests = requests
+lab-who-client = requests ({ $name })
+lab-all-crashes = crashes
+lane-loss = { $how ->
+    [refused] refused
+    [reset] reset
+    [timeout] timeout
+    [name] no DNS
+    [error] errors
+    *[other] untrusted
+    }
+lane-machine = { $state ->
+    [off] off
+    [cut-off] cut off
+    [no-kubelet] no kubelet
+    *[other] { $state }
+    }
+lane-endpoints = endpoints
+lane-replicas = ready/wanted
+lane-no-endpoints = 0
+lane-misrouted = leads nowhere
+lane-full = full
+lane-no-leader = no leader
+lane-no-writes = no writes
+lane-not-ready = not ready
+lane-deleted = deleted
+lane-full-for = full for { $time }
+lane-none-for = none for { $time }
+lane-restarts = { $count ->
+    [one] 1 restart
+    *[other] { $count } restarts
+    }
+lane-exit = exit { $code }
+lane-killed = SIGKILL, exit { $code }
+lane-key-served = served
+lane-key-ready = ready
+lane-key-stopping = stopping
+lane-key-waiting = waiting
+lane-key-some-lost = some lost
+lane-key-failed = failed
+harm-data-lost = The data of { $name } is lost.
+harm-volume-full = The claim { $name } was full for { $time }.
+harm-no-changes = kubectl could change nothing for { $time }.
+harm-no-leader = No { $name } was active for { $time }.
+harm-stuck = { $count ->
+    [one] A Pod of { $name } was { $status } for { $time }.
+    *[other] { $count } Pods of { $name } were { $status } for up to { $time }.
+    }
+harm-refused = A new Pod of { $name } could not be created.
+harm-crashed = { $count ->
+    [one] A container of { $name } failed once.
+    *[other] Containers of { $name } failed { $count } times.
+    }
+harm-job-failed = The Job { $name } has failed.
+harm-killed = It took SIGKILL to stop { $name }, after { $time }.
+harm-failed-stop = A Pod of { $name } did not stop as its manifest intends.
+harm-no-ready-pod = { $name } had no ready Pod for { $time }.
+harm-few-replicas = { $name } had { $ready } of { $wanted } replicas ready for { $time }.
+harm-unreachable = The Service { $name } led nowhere for { $time }.
+harm-command-failed = A command has failed.
+harm-requests-lost = Visitors lost { $lost } requests.
+harm-lasts = It has not recovered.
+brief-data-lost = data lost
+brief-volume-full = full for { $time }
+brief-no-changes = no writes for { $time }
+brief-no-leader = no { $name } for { $time }
+brief-stuck = { $count ->
+    [one] 1 Pod { $status } for { $time }
+    *[other] { $count } Pods { $status } for up to { $time }
+    }
+brief-refused = new Pod refused
+brief-crashed = { $count ->
+    [one] a container failed
+    *[other] containers failed { $count } times
+    }
+brief-job-failed = Job failed
+brief-killed = SIGKILL after { $time }
+brief-failed-stop = stops badly
+brief-no-ready-pod = no ready Pod for { $time }
+brief-few-replicas = { $ready } of { $wanted } replicas for { $time }
+brief-unreachable = led nowhere for { $time }
+brief-command-failed = a command failed
+brief-requests-lost = { $lost } lost
+brief-lasts = not recovered
+brief-recovered = recovered in { $time }
+brief-exit = exit { $code } after { $time }
+brief-exit-at-once = exit { $code } at once
+brief-data-kept = data kept
+brief-nothing-matched = changed nothing
+end-one = At the end, { $last }.
+end-several = At the end, { $first }, and { $last }.
+end-separator = {", "}
+end-all-ready = { $count ->
+    [0] no workload asks for a Pod
+    [one] the only Pod is ready
+    [2] both Pods are ready
+    *[other] all { $count } Pods are ready
+    }
+end-few-replicas = { $wanted ->
+    [one] { $name } has { $ready } of 1 Pod ready
+    *[other] { $name } has { $ready } of { $wanted } Pods ready
+    }
+end-rolling-out = { $name } has { $ready } of { $wanted } Pods ready and an unfinished rollout
+end-not-ready = { $name } is not ready
+end-machine = { $state ->
+    [off] { $name } is still off
+    [cut-off] { $name } is still cut off
+    [no-kubelet] { $name } has no kubelet
+    [cordoned] { $name } is still cordoned
+    *[other] { $name } reports { $state }
+    }
+end-no-leader = no { $name } is active
+end-no-changes = kubectl can change nothing
+end-job-failed = { $name } has failed
+end-losing = { $name } still fail
+end-unreachable = { $name } leads nowhere
+end-full = { $name } is full
+end-more = { $count } more things are not well
+experiment-whole-run = The whole run
+experiment-column-result = result
+experiment-column-lost = lost
+experiment-unexplained = outside any entry
+experiment-total = { $sent } requests in { $time }
+experiment-unknown-losses = ? stands where lost requests were not measured, or are counted for another entry.
+experiment-exit-code = It fails with exit code { $code }.
+experiment-still-runs = It still runs at the end.
+experiment-why-nothing-matched = its commands changed nothing. Check their names and labels.
+experiment-why-blocked = its rollout or drain never finished. If that is the point, also expect `recovered: false` of a rollout, or `checkFailed: true` of a drain.
+experiment-why-never-ready = a workload has had no ready Pod since the start.
+experiment-why-never-complete = a workload has lacked some of its Pods since the start.
+experiment-why-still-runs = a command of this entry never ended.
+experiment-column-total = total
+experiment-no-output = It prints nothing.
+lane-refused = refused a Pod
+lab-take-back = To take the failure back:
+end-claim = { $name } is { $status }
+lab-others-recovered = What was broken before was well again { $time } later.
+lab-others-last = What was broken before does not recover by itself.
+brief-bystander = during other trouble
+experiment-ran-until = It runs until { $clock }.
 experiment-nothing = Nothing happens in this experiment. Give it failures, as in `timeline: [{"{"}at: 10s, break: pending{"}"}]`.
 experiment-help = What would have helped:
 experiment-watch = Watch it:

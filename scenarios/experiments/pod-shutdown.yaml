@@ -1,14 +1,16 @@
-# A deleted Pod gets SIGTERM while requests are still on their way to it. If its program ignores the signal, SIGKILL
-# follows at the end of the grace period.
+# A deleted Pod gets SIGTERM while requests are still on their way to it. Its program may exit at once, or clean up
+# first. If it ignores the signal, SIGKILL follows at the end of the grace period.
 apiVersion: podlab.dev/v1
 kind: Scenario
 metadata: {name: pod-shutdown, labels: {order: "2"}}
 spec:
-  title: {en: Two ways to get SIGTERM, zh-Hant: 收到 SIGTERM 的兩種結果, zh-Hans: 收到 SIGTERM 的两种结果}
+  title: {en: Three ways to get SIGTERM, zh-Hant: 收到 SIGTERM 的三種結果, zh-Hans: 收到 SIGTERM 的三种结果}
   cluster: {nodes: 2}
   timeline:
   # The only Pod of web exits at once, and its successor is not ready yet.
   - {at: 10s, break: sigterm, target: web, expect: {exitCode: 0}}
+  # The script of packer has a trap, which finishes its work.
+  - {at: 20s, break: sigterm, target: packer, expect: {exitCode: 0}}
   # The program of worker is PID 1, and has no handler for the signal.
   - {at: 30s, break: sigterm, target: worker, expect: {exitCode: 137}}
 ---
@@ -40,3 +42,21 @@ spec:
       terminationGracePeriodSeconds: 20
       containers:
       - {name: worker, image: "busybox:1.36", command: [sleep, "86400"]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: packer}
+spec:
+  selector: {matchLabels: {app: packer}}
+  template:
+    metadata: {labels: {app: packer}}
+    spec:
+      containers:
+      - name: packer
+        image: busybox:1.36
+        command:
+        - sh
+        - -c
+        - |
+          trap 'echo packing the last order; sleep 3; echo all packed; exit 0' TERM
+          sleep 86400 & wait

@@ -350,7 +350,7 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await picture("programme");
 
     await page.locator(".lab-row.begun", { hasText: "A Service selects no Pod" }).click();
-    await sees("Visitors lost 202 of 290 requests.");
+    await sees("Visitors lost 202 of 302 requests.");
     await assertAccessible(page);
     await picture("programme-earlier");
   }));

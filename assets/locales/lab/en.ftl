@@ -1,10 +1,35 @@
-# The sentences of an account. `Fact` in src/learning/lab/account/fact.rs lists their values.
+# The lines of a recording. `Fact` in src/learning/lab/recording/fact.rs lists their values.
+# Most follow the name of their object, which may stand for several, as "3 Pods of web" does.
+
+lab-s = { $several ->
+    [yes] {""}
+    *[other] s
+    }
+lab-is = { $several ->
+    [yes] are
+    *[other] is
+    }
+lab-has = { $several ->
+    [yes] have
+    *[other] has
+    }
+lab-its = { $several ->
+    [yes] their
+    *[other] its
+    }
+lab-stop-signal = { $signal ->
+    [SIGTERM] SIGTERM
+    *[other] { $signal } (the image's `STOPSIGNAL`)
+    }
+lab-in = { $container ->
+    [Only] {""}
+    *[other] {" "}in the container { $container }
+    }
+
 lab-command = You run `{ $command }`.
 lab-scenario-command = The scenario runs `{ $command }`.
 lab-fault = { $fault ->
-    [NodeDown] { $target } loses power.
     [NodeShutdown] { $target } is shut down.
-    [NodeUp] { $target } has power again.
     [Partition] The network cuts off { $target }.
     [Heal] The network is repaired.
     [StopComponent] { $target } is stopped.
@@ -14,103 +39,133 @@ lab-fault = { $fault ->
     }
 lab-undone = You start the repair.
 lab-repaired = It is repaired with `{ $command }`.
-lab-held-up = It is held up by what was broken before.
+lab-command-failed = `{ $command }` fails: { $error }
+lab-script-failed = A command fails: { $error }
 lab-was-off = { $node } has no power.
 lab-were-off = These machines have no power: { $nodes }.
 lab-was-cut-off = { $node } is cut off from the network.
-lab-command-failed = A command fails: { $error }
+lab-more-workloads = The lines of further workloads, Services and claims are left out ({ $count } of them).
 
-lab-stopped-unnoticed = The Pod of { $name } there stops, but Kubernetes does not know that yet.
-lab-runs-cut-off = The Pod of { $name } there keeps running, but no other machine can reach it.
-lab-name-server-stopped = A Pod of the cluster's DNS ran there, so name lookups can time out.
-lab-node-not-ready = The last heartbeat of { $node } is { $seconds } s old, so the node controller marks it NotReady (`node-monitor-grace-period`).
-lab-node-not-ready-late = The node controller marks { $node } NotReady, { $age } s after its last heartbeat. It waits { $seconds } s (`node-monitor-grace-period`), but a controller manager that takes over begins that wait anew.
-lab-node-reports-not-ready = The kubelet reports that { $node } is NotReady.
-lab-node-ready = The kubelet reports that { $node } is Ready again.
-lab-node-pressure = The kubelet of { $node } reports { $condition }.
-lab-cordoned = { $node } is cordoned, so it gets no new Pods.
-lab-budget-blocks = The disruption budget { $budget } wants every Pod of { $name } to be ready, so it allows no eviction, and a drain cannot finish.
-lab-recreates = { $name } stops all its old Pods before it creates a new one (`strategy: Recreate`).
+lab-power-off = lose{ lab-s } power.
+lab-power-on = { lab-has } power again.
+lab-cut-off = { lab-is } cut off from the network.
+lab-reconnected = { lab-is } connected again.
+lab-name-server-stopped = ran a Pod of the cluster's DNS, so name lookups can time out.
+lab-node-not-ready = { lab-is } marked NotReady after { $seconds } s without a heartbeat (`node-monitor-grace-period`).
+lab-node-not-ready-late = { lab-is } marked NotReady, { $age } s after { lab-its } last heartbeat. The wait is { $seconds } s (`node-monitor-grace-period`), but a controller manager that takes over begins it anew.
+lab-node-reports-not-ready = report{ lab-s } NotReady.
+lab-node-ready = { lab-is } Ready again.
+lab-node-pressure = report{ lab-s } { $condition }.
+lab-cordoned = { lab-is } cordoned, and get{ lab-s } no new Pods.
 
-lab-toleration-over = The Pod of { $name } has tolerated that for { $seconds } s, and is evicted (`tolerationSeconds`).
-lab-stays-terminating = It stays Terminating, since its node cannot confirm that it has stopped, and a StatefulSet creates no other Pod until then.
-lab-still-runs = Its container goes on running, since { $node } cannot be told to stop it.
-lab-taint-evicts = A taint of its node evicts the Pod of { $name }.
-lab-evicted = The API server allows the eviction of a Pod of { $name }.
-lab-ended-by-kubelet = The kubelet ends a Pod of { $name } as { $reason }: { $message }
-lab-created = The { $owner } creates a new Pod of { $name }.
+lab-recreates = stops all its old Pods before it creates a new one (`strategy: Recreate`).
 lab-not-created = { $by ->
-    [server] The API server refuses a new Pod of { $name }: { $message }
-    [server-after-others] The API server accepts only some of the new Pods of { $name }, and refuses the next: { $message }
-    *[controller] Its controller cannot create a new Pod of { $name }: { $message }
+    [server] is refused a new Pod: { $message } Its controller waits longer before each new try.
+    *[other] cannot create a new Pod: { $message }
     }
-lab-not-replaced = The Pod { $name } is gone. It had no controller, so nothing replaces it.
-lab-unschedulable = The scheduler finds no suitable node, so the Pod stays Pending: { $message }
-lab-ready = A Pod of { $name } is ready on { $node }.
-lab-ready-unprobed = The new Pod starts on { $node }. It has no readiness probe, so it counts as ready at once.
-lab-not-ready = The readiness probe of { $name } fails, so that Pod gets no requests.
-lab-pull-failed = The kubelet cannot pull { $image } (ErrImagePull).
-lab-pull-back-off = The kubelet waits longer before each new try (ImagePullBackOff).
-lab-cannot-start = A Pod of { $name } cannot start: { $message }
-lab-crashed = A container of { $name } exits by itself, with code { $code }.
-lab-out-of-memory = The kernel kills a container of { $name } for its use of memory (OOMKilled, exit code { $code }).
-lab-restarted = The kubelet restarts the container.
-lab-crash-back-off = The container keeps ending, so the kubelet waits longer before each restart (CrashLoopBackOff).
+lab-all-ready = has all { $count } replicas ready.
+lab-job-failed = fails: { $message }
+lab-rescaled = is scaled by its autoscaler: { $message }
+lab-no-metrics = keeps its number of Pods, since its autoscaler gets no metrics (`FailedGetResourceMetric`).
 
-lab-probe-failed = The { $probe } probe of { $name } has failed too often, so the kubelet stops the container (`failureThreshold`).
-lab-pre-stop = The kubelet runs the preStop hook of { $name } before it sends any signal.
-lab-hook-failed = The preStop hook fails (FailedPreStopHook), and the kubelet goes on without it.
-lab-hook-lacks-shell = The image has no shell and no `sleep` to run. A hook with the action `sleep` needs neither.
-lab-hook-cut-short = The hook has used up the grace period of { $seconds } s, and the kubelet stops waiting for it.
-lab-signalled = The kubelet sends { $signal } to the old Pod of { $name }.
-lab-exited-at-once = The kubelet sends { $signal } to the old Pod of { $name }, which exits at once with code { $code }.
-lab-container-signalled = The kubelet sends { $signal } to the container { $container }.
-lab-container-exited-at-once = The container { $container } gets { $signal }, and exits at once with code { $code }.
-lab-container-exited = The container { $container } exits with code { $code }.
-lab-left-first = { $first } had exited before, so { $container } could not use it to finish its work. As a sidecar (an init container with `restartPolicy: Always`), { $first } would be stopped last.
-lab-signal-lost = The kubelet sends { $signal }, but it is ignored: `{ $command }` is PID 1 and has no handler for it.
-lab-signal-ignored = The kubelet sends { $signal }, but { $name } has asked to ignore it.
-lab-signal-waits = The kubelet sends { $signal }. The shell of { $name } handles it once `{ $command }` has ended.
-lab-killed = The grace period of { $seconds } s is over (`terminationGracePeriodSeconds`). The kubelet sends SIGKILL, and the exit code is { $code }.
-lab-last-words = Its log breaks off after `{ $line }`.
-lab-exited = The old container exits with code { $code }.
-
-lab-no-endpoints = The Service { $service } has no ready Pod left.
-lab-other-without-endpoints = The Service { $service } has no ready Pod left.
-lab-fewer-endpoints = The Service { $service } drops that Pod, and has { $count } left.
-lab-no-metrics = The autoscaler { $name } gets no metrics, so it leaves the number of Pods as it is (`FailedGetResourceMetric`).
-lab-rescaled = The autoscaler acts: { $message }
-lab-not-provisioned = The claim { $claim } stays Pending: { $message }
-lab-claim-protected = The claim { $claim } stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
-lab-volume-deleted = The volume is deleted, with all its data (`persistentVolumeReclaimPolicy: Delete`).
+lab-stopped-unnoticed = stop{ lab-s }, but Kubernetes does not know that yet.
+lab-runs-cut-off = keep{ lab-s } running, out of reach of the other machines.
+lab-budget-blocks = cannot be evicted, since the disruption budget { $budget } wants every Pod to be ready.
+lab-toleration-over = { lab-has } tolerated that for { $seconds } s, and { lab-is } evicted (`tolerationSeconds`).
+lab-stays-terminating = stay{ lab-s } Terminating, since the node cannot confirm the stop. Until then, a StatefulSet creates no other Pod.
+lab-still-runs = still run{ lab-s }, since the kubelet cannot be told.
+lab-taint-evicts = { lab-is } evicted by a taint of the node.
+lab-evicted = { lab-is } evicted.
+lab-preempted = { lab-is } preempted for a Pod of higher priority.
+lab-ended-by-kubelet = { lab-is } ended by the kubelet as { $reason }: { $message }
+lab-not-replaced = is gone. It had no controller, so nothing replaces it.
+lab-withdrawn = { lab-is } deleted, and { lab-has } never run.
+lab-unschedulable = stay{ lab-s } Pending: { $message }
+lab-ready = { $is_unprobed ->
+    [yes] start{ lab-s } on { $node }, and count{ lab-s } as ready (no probe).
+    *[other] { lab-is } ready on { $node }.
+    }
+lab-ready-again = { lab-is } ready again.
+lab-completed = complete{ lab-s }.
+lab-not-ready = fail{ lab-s } the readiness probe, and { lab-is } not ready.
+lab-pull-failed = cannot pull { $image } (ErrImagePull).
+lab-pull-back-off = wait{ lab-s } longer before each new try (ImagePullBackOff).
+lab-cannot-start = cannot start: { $message }
+lab-crashed = { lab-has } a container that exits with code { $code }.
+lab-struck = { lab-has } a container killed by { $signal } (exit code { $code }).
+lab-out-of-memory = { lab-has } a container killed for its use of memory (OOMKilled, exit code { $code }).
+lab-restarted = { lab-has } a container restarted by the kubelet.
+lab-crash-back-off = wait{ lab-s } longer before each restart (CrashLoopBackOff).
 lab-data-in-pod = { $has_claim ->
-    [yes] The data of { $name } lies in { $folder }, which is not on its claim, so it goes with this Pod.
-   *[no] { $name } mounts no claim, so the data that this Pod holds goes with it.
-  }
-lab-volume-retained = The volume is Released, and keeps its data (`persistentVolumeReclaimPolicy: Retain`).
-lab-requests-fail = { $how ->
-    [refused] The visitors' connections begin to be refused.
-    [timeout] The visitors' requests begin to time out.
-    [name] The visitors can no longer look up the name.
-    [error] The visitors begin to get error pages.
-    *[other] The visitors' requests begin to fail.
+    [yes] lose{ lab-s } { lab-its } data, since { $folder } is not on the claim.
+    *[other] mount{ lab-s } no claim, and so lose{ lab-s } { lab-its } data.
     }
-lab-address-was-cached = They remember an address for { $seconds } s, so a program that does not would have failed sooner.
-lab-served-again = All visitors are served again.
+lab-empty-dir-gone = { lab-is } removed, with all that was in the emptyDir { $volumes }.
 
-lab-no-quorum = etcd has { $connected } of its { $voters } members and needs { $quorum }, so kubectl and the controllers can change nothing.
-lab-quorum-holds = etcd still has { $connected } of its { $voters } members, which is a majority.
-lab-no-etcd-leader = etcd has no leader, so every change has to wait.
-lab-etcd-leader = The members of etcd elect { $node } as their leader (`election-timeout`).
-lab-steps-down = The etcd on { $node } still runs, but reaches no majority. It gives up the lead and accepts no write, so the two sides cannot disagree.
-lab-etcd-full = etcd raises the alarm NOSPACE and refuses every write (`quota-backend-bytes`).
-lab-certificates-expired = The API server's certificate has expired, so its clients no longer trust it.
-lab-no-api-server = No API server answers.
-lab-api-back = kubectl can change things again.
-lab-no-scheduler = No scheduler is active, so a new Pod would stay Pending.
-lab-no-manager = No controller manager is active, so a lost Pod would not be replaced.
-lab-scheduler = The scheduler on { $node } takes over the lease (`leader-elect-lease-duration`).
-lab-manager = The controller manager on { $node } takes over its lease.
+lab-probe-failed = { lab-has } failed the { $probe } probe too often, so the kubelet stops the container (`failureThreshold`).
+lab-pre-stop = run{ lab-s } the preStop hook before any signal is sent.
+lab-hook-failed = fail{ lab-s } the preStop hook (FailedPreStopHook), and the kubelet goes on without it.
+lab-hook-lacks-shell = { lab-has } no shell and no `sleep` in the image. A hook with the action `sleep` needs neither.
+lab-hook-cut-short = { lab-has } used up the grace period of { $seconds } s in the hook, and the kubelet stops waiting for it.
+lab-signalled = get{ lab-s } { lab-stop-signal }{ lab-in }.
+lab-exited-at-once = { $container ->
+    [Only] get{ lab-s } { lab-stop-signal }, and exit{ lab-s } at once with code { $code }.
+    *[other] get{ lab-s } { lab-stop-signal }{ lab-in }, which exits at once with code { $code }.
+    }
+lab-signal-lost = ignore{ lab-s } { lab-stop-signal }{ lab-in }: `{ $command }` is PID 1 and has no handler for it.
+lab-signal-ignored = get{ lab-s } { lab-stop-signal }{ lab-in }, but { lab-has } asked to ignore it.
+lab-signal-waits = get{ lab-s } { lab-stop-signal }{ lab-in }. The shell handles it once `{ $command }` has ended.
+lab-killed = get{ lab-s } SIGKILL{ lab-in } when the grace period of { $seconds } s is over (`terminationGracePeriodSeconds`). The exit code is { $code }.
+lab-exited = exit{ lab-s } with code { $code }{ lab-in }.
+lab-left-first = had lost { $first } before, so { $container } could not use it to finish its work. As a sidecar (an init container with `restartPolicy: Always`), { $first } would be stopped last.
+lab-logged = log{ lab-s } `{ $line }`.
+lab-last-words = had last logged `{ $line }`.
+
+lab-no-endpoints = { $is_by_selector ->
+    [yes] has no ready Pod left, since its selector matches none.
+    *[other] has no ready Pod left.
+    }
+lab-fewer-endpoints = { $count ->
+    [one] has 1 ready Pod left.
+    *[other] has { $count } ready Pods left.
+    }
+lab-endpoints-back = has a ready Pod now.
+lab-not-provisioned = stays Pending: { $message }
+lab-claim-bound = is bound to a volume.
+lab-claim-full = is full.
+lab-claim-has-room = has room again.
+lab-claim-protected = stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
+lab-volume-deleted = has its old volume deleted, with all the data (`persistentVolumeReclaimPolicy: Delete`).
+lab-volume-retained = leaves a Released volume, which keeps its data (`persistentVolumeReclaimPolicy: Retain`).
+lab-requests-fail = { $how ->
+    [refused] begin to be refused.
+    [reset] are cut off before their answer.
+    [timeout] begin to time out.
+    [name] begin to fail, since the name cannot be looked up.
+    [error] begin to get error pages.
+    *[other] begin to fail.
+    }
+lab-address-was-cached = come from a client that remembers an address for { $seconds } s. One that does not would have failed sooner.
+lab-served-again = { $is_after_timeout ->
+    [yes] are all served again, now that the last of the earlier ones has timed out.
+    *[other] are all served again.
+    }
+
+lab-misrouted = has ready Pods, but its new ports do not lead to them (`targetPort`).
+lab-keeps-claim = stay{ lab-s } Terminating, since the node cannot confirm the stop, and so hold{ lab-s } on to { lab-its } claim.
+lab-placed-in-vain = { lab-is } placed on { $node }, which has no power, and cannot start there.
+lab-no-quorum = has { $connected } of its { $voters } members and needs { $quorum }, so kubectl and the controllers can change nothing.
+lab-quorum-holds = still has { $connected } of its { $voters } members, which is a majority.
+lab-no-etcd-leader = has no leader, so every change has to wait.
+lab-etcd-leader = elects { $node } as its leader (`election-timeout`).
+lab-steps-down = still runs on { $node }, but reaches no majority there. That member gives up the lead and accepts no write, so the two sides cannot disagree.
+lab-etcd-full = raises the alarm NOSPACE and refuses every write (`quota-backend-bytes`).
+lab-certificates-expired = is no longer trusted by its clients, since its certificate has expired.
+lab-no-api-server = does not answer on any master.
+lab-api-back = accepts changes again.
+lab-no-scheduler = has no leader, so a new Pod would stay Pending.
+lab-no-manager = has no leader, so a lost Pod would not be replaced.
+lab-takes-lease = on { $node } takes over the lease (`leader-elect-lease-duration`).
 
 lab-waits-for-heartbeat = The node controller waits { $seconds } s for a sign of life from { $node } (`node-monitor-grace-period`).
 lab-waits-for-node = Kubernetes waits { $seconds } s for { $node } to return (`tolerationSeconds`).
@@ -118,5 +173,6 @@ lab-waits-for-exit = The kubelet waits up to { $seconds } s for { $name } to exi
 lab-waits-for-disk = The disk is still attached to another node. Kubernetes waits six minutes before it detaches a disk by force.
 lab-waits-for-lease = Another master waits for the old leader's lease to run out (`leader-elect-lease-duration`).
 lab-waits-for-commands = The commands of the failure still run.
+lab-waits-for-repair = podlab waits for the repair.
 lab-waits-for-recovery = podlab watches whether this recovers by itself.
 lab-waits-for-more = The failure does no harm of its own at the moment. podlab watches whether that stays so.

@@ -11,6 +11,8 @@ use super::progress_line::{self, Doing, Progress};
 
 /// Sentences are wrapped to this width.
 const COLUMNS: usize = 100;
+/// Charts are no narrower and no wider.
+const CHART_COLUMNS: [usize; 2] = [80, 140];
 
 /// Where a writer leads.
 #[derive(Clone, Copy)]
@@ -64,6 +66,16 @@ impl<'w> Console<'w> {
     /// Without colour and progress.
     pub(crate) fn plain(raw: &'w mut dyn Write) -> Self {
         Self::new(raw, Stream::Other)
+    }
+
+    /// The width for charts: that of `COLUMNS` or of the terminal, and the least in a pipe.
+    pub(crate) fn columns(&self) -> usize {
+        let [least, most] = CHART_COLUMNS;
+        let mut columns = environment::variable("COLUMNS").and_then(|it| it.parse().ok());
+        if columns.is_none() && self.is_terminal {
+            columns = crossterm::terminal::size().ok().map(|(columns, _)| usize::from(columns));
+        }
+        columns.map_or(least, |it: usize| it.clamp(least, most))
     }
 
     /// Writes a part of a line in the colour of its meaning.

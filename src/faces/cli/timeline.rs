@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use serde_json::json;
 
+use podlab_app::locale::minutes_and_seconds;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::ExceededLimit;
 use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
@@ -48,6 +49,8 @@ pub struct Timeline {
     filter: Option<Filter>,
     /// What it must not print. Only an experiment has any.
     secrets: Option<Secrets>,
+    /// In an experiment: the instant from which the times of its file count.
+    zero: Option<SimTime>,
 }
 
 /// Leaves out the routine Events, and those that repeat an earlier one.
@@ -84,11 +87,21 @@ impl Line {
         Self { at, meaning, text, below: String::new() }
     }
 
-    fn print(&self, format: Format, out: &mut Console<'_>) -> io::Result<()> {
+    fn print(
+        &self,
+        format: Format,
+        zero: Option<SimTime>,
+        out: &mut Console<'_>,
+    ) -> io::Result<()> {
         if format == Format::Json {
             return writeln!(out, "{}", self.text);
         }
-        out.paint(Meaning::Muted, format_args!("{:>10}  ", self.at))?;
+        let clock = zero.map_or(self.at.to_string(), |zero| {
+            let (sign, time) =
+                if self.at < zero { ("-", zero - self.at) } else { ("", self.at - zero) };
+            format!("{sign}{}.{:03}", minutes_and_seconds(time), time.as_millis() % 1_000)
+        });
+        out.paint(Meaning::Muted, format_args!("{clock:>10}  "))?;
         out.line(self.meaning, &self.text)?;
         self.below.lines().try_for_each(|line| writeln!(out, "{:>10}  {line}", ""))
     }
@@ -113,11 +126,16 @@ impl Timeline {
             printed: SortedMap::new(),
             filter: None,
             secrets: None,
+            zero: None,
         }
     }
 
-    pub(crate) fn without_secrets(format: Format, run: &Run) -> Self {
-        Self { secrets: Some(Secrets::default()), ..Self::new(format, run) }
+    pub(crate) fn of_experiment(format: Format, run: &Run) -> Self {
+        Self {
+            secrets: Some(Secrets::default()),
+            zero: Some(run.lesson().arrived_at()),
+            ..Self::new(format, run)
+        }
     }
 
     fn hide(&self, text: &str) -> String {
@@ -193,7 +211,7 @@ impl Timeline {
 
         // The sort is stable: lines of one instant keep their order.
         lines.stable_sort_by_key(|line| line.at);
-        lines.iter().try_for_each(|line| line.print(self.format, out))
+        lines.iter().try_for_each(|line| line.print(self.format, self.zero, out))
     }
 
     fn event(&self, at: SimTime, event: &Event) -> Line {

@@ -79,6 +79,9 @@ pub struct Cost {
     pub seconds_without_pod: u64,
     pub seconds_without_changes: u64,
     pub has_lost_data: bool,
+    /// Whether the lab has found damage of any kind. A seat of podlab 0.6 does not say.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub has_damage: Option<bool>,
     pub recovery: Recovery,
 }
 
@@ -93,6 +96,9 @@ pub enum Recovery {
 impl Cost {
     #[must_use]
     pub fn is_harm(&self) -> bool {
+        if let Some(has_damage) = self.has_damage {
+            return has_damage;
+        }
         self.requests_lost.is_some_and(|lost| lost > 0)
             || self.seconds_without_pod > 0
             || self.seconds_without_changes > 0

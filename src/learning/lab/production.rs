@@ -7,23 +7,28 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Meta, ObjectKey};
 use podlab_scenario::failure::{Failure, Plan, Site, Survey, built_in, is_of_application};
 use podlab_scenario::visitors;
 pub use podlab_scenario::visitors::RATE;
 
-use crate::account::{Account, is_unreached};
+use crate::account::Account;
+use crate::recorder::{LASTING_KINDS, Recorder};
 use crate::rehearsal::{LabError, Rehearsal};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
 pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
 
-/// The Deployments and StatefulSets that are not the cluster's own.
+/// The workloads that are meant to keep running, and are not the cluster's own.
 #[must_use]
 pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
-    let all =
-        [Kind::Deployment, Kind::StatefulSet].into_iter().flat_map(|kind| cluster.objects(kind));
-    all.filter(is_of_application).map(|it| it.key()).collect()
+    let all = LASTING_KINDS.into_iter().flat_map(|kind| cluster.objects(kind));
+    all.filter(|it| {
+        is_of_application(it)
+            && it.meta().controller().is_none_or(|owner| owner.kind != "Deployment")
+    })
+    .map(|it| it.key())
+    .collect()
 }
 
 /// The account of each of [`FAILURES`] for one workload. Visitors ask for `path` if it answers them.
@@ -36,7 +41,7 @@ pub fn try_all(
     let visited = survey.first_with_service().map(|site| with_visitors(cluster, site, path));
     let try_one = |failure: &Failure| {
         let plan = Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0);
-        Rehearsal::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).finish()
+        Rehearsal::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).patient().finish()
     };
     FAILURES.map(|name| {
         try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))
@@ -55,7 +60,8 @@ pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Clus
     }
 
     let at_entrances = visited(cluster, &visitors::entrances(cluster), path);
-    if !at_entrances.loads().is_empty() && !is_unreached(&at_entrances, site) {
+    let is_unreached = |it| Recorder::new(&at_entrances).unreached(&at_entrances).contains(&it);
+    if !at_entrances.loads().is_empty() && !site.focus().is_some_and(is_unreached) {
         return at_entrances;
     }
     let at_site = visited(cluster, service.as_slice(), path);

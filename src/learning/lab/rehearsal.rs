@@ -8,13 +8,13 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
-use crate::account::{Account, Action, Ending, Fact, Secrets, is_rolled_out, shortened};
+use crate::account::{Account, CALM, COMMAND_TIME_MAX, Ending, Outcome, PATIENCE};
+use crate::recorder::{Action, is_rolled_out};
+use crate::recording::{Fact, Recording, Secrets, shortened};
 use crate::watch::Watch;
 
 /// podlab's own limit, for large clusters.
 pub(crate) const STEPS_MAX: u64 = 20_000_000;
-/// Longer than the waits in a script that prepares a failure.
-pub(crate) const PREPARATION_MAX: SimDuration = SimDuration::from_secs(15 * 60);
 /// For so long the script of a preparation waits for its rollout.
 const ROLLOUT_TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
 const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
@@ -33,6 +33,9 @@ pub struct Rehearsal {
     scripts: Vec<u64>,
     /// A failure that lasts is watched at least this long, so that its cost can be compared.
     span: SimDuration,
+    /// One that recovers is watched at least this long, and until all has been well for `calm`.
+    least: SimDuration,
+    calm: SimDuration,
     started_at: SimTime,
     observed_next: SimTime,
     last_step: u64,
@@ -59,7 +62,7 @@ pub enum LabError {
     BrokenBefore(Arc<str>),
     #[error("the change to {0} is not rolled out after five minutes")]
     NotRolledOut(Arc<str>),
-    #[error("its preparation has not ended after {PREPARATION_MAX}")]
+    #[error("its preparation has not ended after {COMMAND_TIME_MAX}")]
     NeverBegins,
     #[error("the cluster is too large; podlab stops after {STEPS_MAX} steps of the simulation")]
     TooMuchWork,
@@ -69,9 +72,15 @@ impl Rehearsal {
     /// The failure with nothing changed.
     #[must_use]
     pub fn new(cluster: &Cluster, plan: &Arc<Plan>) -> Self {
-        let mut rehearsal = Self::in_copy(cluster, plan, SimDuration::ZERO);
+        let mut rehearsal = Self::in_copy(cluster, plan);
         rehearsal.strike(Script::to_break(plan));
         rehearsal
+    }
+
+    /// Watches for two minutes however soon it recovers, since harm may come late.
+    #[must_use]
+    pub fn patient(self) -> Self {
+        Self { least: PATIENCE, ..self }
     }
 
     /// With a span, the failure is repaired that long after it has begun.
@@ -79,14 +88,16 @@ impl Rehearsal {
         Self { repair_after, ..self }
     }
 
-    /// It runs until the script has ended, and can then be [struck](Self::striking).
+    /// It runs until the script has ended, and can then be [struck](Self::striking). It waits
+    /// for late harm as long as that took to come in `baseline`.
     pub(crate) fn preparing(
         cluster: &Cluster,
         plan: &Arc<Plan>,
         script: Option<Script>,
-        span: SimDuration,
+        baseline: &Outcome,
     ) -> Self {
-        let mut rehearsal = Self::in_copy(cluster, plan, span);
+        let calm = baseline.lull.min(PATIENCE) + CALM;
+        let mut rehearsal = Self { span: baseline.watched, calm, ..Self::in_copy(cluster, plan) };
         if let Some(script) = script {
             rehearsal.start(script);
         }
@@ -107,7 +118,7 @@ impl Rehearsal {
         }
     }
 
-    fn in_copy(cluster: &Cluster, plan: &Arc<Plan>, span: SimDuration) -> Self {
+    fn in_copy(cluster: &Cluster, plan: &Arc<Plan>) -> Self {
         let mut copy = cluster.clone();
         copy.restore_workstation_programs();
         Self {
@@ -117,7 +128,9 @@ impl Rehearsal {
             cure: None,
             repair_after: None,
             scripts: Vec::new(),
-            span,
+            span: SimDuration::ZERO,
+            least: SimDuration::ZERO,
+            calm: CALM,
             started_at: cluster.now(),
             observed_next: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
@@ -133,7 +146,9 @@ impl Rehearsal {
 
     fn strike(&mut self, script: Script) {
         let number = Script::next_number(&self.copy, Starter::Learner);
-        self.phase = Phase::Watching(Watch::of_script(&self.copy, Arc::clone(&self.plan), number));
+        let mut watch = Watch::of_script(&self.copy, Arc::clone(&self.plan), number);
+        watch.calm = self.calm;
+        self.phase = Phase::Watching(watch);
         self.start(script);
     }
 
@@ -153,6 +168,13 @@ impl Rehearsal {
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         &self.copy
+    }
+
+    /// `None` until the failure has begun.
+    #[must_use]
+    pub fn recording(&self) -> Option<&Recording> {
+        let Phase::Watching(watch) = &self.phase else { return None };
+        watch.recording()
     }
 
     /// Runs until the account has ended.
@@ -222,18 +244,18 @@ impl Rehearsal {
             }
             Phase::Watching(watch) => {
                 watch.observe(&self.copy);
-                self.observed_next = now + watch.interval(now);
+                self.observed_next = now + watch.interval();
                 watch.account()
             }
         };
         let Some(account) = account else {
-            let is_in_time = now.since(self.started_at) < PREPARATION_MAX;
+            let is_in_time = now.since(self.started_at) < COMMAND_TIME_MAX;
             return if is_in_time { Ok(None) } else { Err(LabError::NeverBegins) };
         };
 
-        let watched = account.outcome().watched;
+        let watched = now.since(account.began_at);
         let is_over = match account.ending() {
-            Some(Ending::Recovered { .. }) => true,
+            Some(Ending::Recovered { .. }) => watched >= self.least,
             _ if self.repair_after.is_some() => false,
             ending => ending.is_some() && watched >= self.span && self.cure.is_none(),
         };

@@ -2,11 +2,10 @@
 
 use std::fmt;
 
-use podlab_engine::SimDuration;
 use podlab_scenario::failure::Plan;
 use podlab_scenario::format::Expectation;
 
-use crate::account::{Account, Outcome, whole_seconds};
+use crate::account::{Account, HarmKind, Outcome, Unmeasured, whole_seconds};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
@@ -22,25 +21,6 @@ pub enum Figure {
     Amount(u64),
     Code(i32),
     Flag(bool),
-}
-
-/// Why a cost is not known.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unmeasured {
-    /// The failure has not happened, or its account was not complete.
-    Unfinished,
-    /// A command that should have caused it has failed.
-    CommandFailed,
-    NoVisitors,
-    /// No request reaches what was broken.
-    Unreached,
-    NoWorkload,
-    NoStop,
-    NoCheck,
-    /// The failure lasts, so the cost would go on growing.
-    Lasts,
-    /// Something else has done the same harm meanwhile, and may hide the failure's.
-    Hidden,
 }
 
 impl Verdict {
@@ -71,86 +51,100 @@ pub(crate) fn judge(
 ) -> Vec<Verdict> {
     use Figure::{Amount, Code, Flag};
 
-    let outcome = account.map(Account::outcome).ok_or(Unmeasured::Unfinished).and_then(|it| {
-        // Otherwise a typo in the command would meet every expectation.
-        let is_void = plan.is_none() && it.has_check_failed && expected.check_failed.is_none();
-        if is_void { Err(Unmeasured::CommandFailed) } else { Ok(it) }
-    });
-    let has_workload =
-        account.is_some_and(|it| it.focus().is_some() || it.other_outage().is_some());
-    let is_unreached = account.and_then(Account::unreached).is_some();
-    let outage = account.map_or(SimDuration::ZERO, Account::longest_outage);
-    let has_check = plan.is_none_or(|it| it.failure.check.is_some());
-    let seconds = |span: SimDuration| Amount(whole_seconds(span));
+    let seconds = |span| Amount(whole_seconds(span));
 
     let mut verdicts = Vec::new();
-    let mut add = |cost, expected: Option<Figure>, measure: Measure<'_>| {
-        verdicts.extend(expected.map(|expected| {
-            let measured = outcome.and_then(|outcome| measure(&outcome, expected));
-            Verdict { cost, expected, measured }
-        }));
+    let mut add = |cost, figure: Option<Figure>, about: About, measure: Reading<'_>| {
+        let Some(figure) = figure else { return };
+        let limit = if let Amount(limit) = figure { limit } else { 0 };
+        let measured =
+            account.ok_or(Unmeasured::Unfinished).and_then(|it| measure(&it.outcome, limit));
+
+        let mut verdict = Verdict { cost, expected: figure, measured };
+        if let Some(doubt) = account.and_then(|it| it.doubt)
+            && verdict.is_met()
+            && about.is_voided_by(doubt, expected)
+        {
+            verdict.measured = Err(doubt);
+        }
+        verdicts.push(verdict);
     };
 
-    add("requestsLost", expected.requests_lost.map(Amount), &|it, limit| {
-        let measured = growing(limit, it.requests_lost, it.anyway.requests_lost, it.is_losing);
-        match it.requests_sent {
-            0 => Err(Unmeasured::NoVisitors),
-            _ if is_unreached => Err(Unmeasured::Unreached),
-            _ => measured,
-        }
+    add("requestsLost", expected.requests_lost.map(Amount), About::Serving, &|it, limit| {
+        it.requests_lost.against(limit).map(Amount)
     });
-    add("recovered", expected.recovered.map(Flag), &|it, _| Ok(Flag(it.recovered_after.is_some())));
-    add("secondsToRecover", expected.seconds_to_recover.map(Amount), &|it, _| {
+    add("recovered", expected.recovered.map(Flag), About::Recovery, &|it, _| {
+        Ok(Flag(it.recovered_after.is_some()))
+    });
+    add("secondsToRecover", expected.seconds_to_recover.map(Amount), About::Recovery, &|it, _| {
         it.recovered_after.map(seconds).ok_or(Unmeasured::Lasts)
     });
-    add("secondsWithoutPod", expected.seconds_without_pod.map(Amount), &|it, limit| {
-        let measured = lasting(it, limit, outage, it.anyway.outage);
-        if has_workload { measured } else { Err(Unmeasured::NoWorkload) }
-    });
-    add("secondsWithoutChanges", expected.seconds_without_changes.map(Amount), &|it, limit| {
-        lasting(it, limit, it.read_only, it.anyway.read_only)
-    });
-    add("secondsToStop", expected.seconds_to_stop.map(Amount), &|it, _| {
+    add(
+        "secondsWithoutPod",
+        expected.seconds_without_pod.map(Amount),
+        About::Serving,
+        &|it, limit| it.seconds_without_pod.against(limit).map(Amount),
+    );
+    add(
+        "secondsWithoutChanges",
+        expected.seconds_without_changes.map(Amount),
+        About::Other,
+        &|it, limit| it.seconds_without_changes.against(limit).map(Amount),
+    );
+    add("secondsToStop", expected.seconds_to_stop.map(Amount), About::Other, &|it, _| {
         it.stop.map(|stop| seconds(stop.took)).ok_or(Unmeasured::NoStop)
     });
-    add("exitCode", expected.exit_code.map(Code), &|it, _| {
+    add("exitCode", expected.exit_code.map(Code), About::Other, &|it, _| {
         it.stop.map(|stop| Code(stop.code)).ok_or(Unmeasured::NoStop)
     });
-    add("checkFailed", expected.check_failed.map(Flag), &|it, _| {
-        has_check.then_some(Flag(it.has_check_failed)).ok_or(Unmeasured::NoCheck)
+    add("checkFailed", expected.check_failed.map(Flag), About::Commands, &|it, _| {
+        if it.has(&HarmKind::CommandFailed) {
+            Ok(Flag(true))
+        } else if plan.is_some_and(|plan| plan.failure.check.is_none()) {
+            Err(Unmeasured::NoCheck)
+        } else if account.is_some_and(|account| account.is_running) {
+            Err(Unmeasured::StillRuns)
+        } else {
+            Ok(Flag(false))
+        }
     });
-    add("requestsSent", expected.requests_sent.map(Amount), &|it, _| {
-        (it.requests_sent > 0).then_some(Amount(it.requests_sent)).ok_or(Unmeasured::NoVisitors)
+    add("requestsSent", expected.requests_sent.map(Amount), About::Other, &|it, _| {
+        if it.requests_sent == 0 {
+            Err(Unmeasured::NoVisitors)
+        } else {
+            Ok(Amount(it.requests_sent))
+        }
     });
-    add("secondsWatched", expected.seconds_watched.map(Amount), &|it, _| Ok(seconds(it.watched)));
+    add("secondsWatched", expected.seconds_watched.map(Amount), About::Other, &|it, _| {
+        Ok(seconds(it.watched))
+    });
     verdicts
 }
 
-/// Reads one cost from an outcome, given what is expected of it.
-type Measure<'m> = &'m dyn Fn(&Outcome, Figure) -> Result<Figure, Unmeasured>;
+/// Reads one cost from an outcome, given its limit.
+type Reading<'r> = &'r dyn Fn(&Outcome, u64) -> Result<Figure, Unmeasured>;
 
-/// A cost that adds up over time. Beyond its limit it is certain, and within it only if neither the
-/// harm that was done `anyway` nor the time after the account can hide more.
-fn growing(limit: Figure, own: u64, anyway: u64, still_grows: bool) -> Result<Figure, Unmeasured> {
-    let is_beyond = |amount| matches!(limit, Figure::Amount(limit) if amount > limit);
-    if is_beyond(own) {
-        Ok(Figure::Amount(own))
-    } else if is_beyond(own + anyway) {
-        Err(Unmeasured::Hidden)
-    } else if still_grows {
-        Err(Unmeasured::Lasts)
-    } else {
-        Ok(Figure::Amount(own))
-    }
+/// What an expectation is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum About {
+    Serving,
+    Recovery,
+    Commands,
+    Other,
 }
 
-/// The same for a span of time.
-fn lasting(
-    outcome: &Outcome,
-    limit: Figure,
-    own: SimDuration,
-    anyway: SimDuration,
-) -> Result<Figure, Unmeasured> {
-    let [own, anyway] = [own, anyway].map(whole_seconds);
-    growing(limit, own, anyway, own > 0 && outcome.recovered_after.is_none())
+impl About {
+    /// Otherwise a typo in a command, or a release that never goes out, would meet every expectation.
+    fn is_voided_by(self, doubt: Unmeasured, expected: &Expectation) -> bool {
+        let expects_error = expected.check_failed == Some(true);
+        match doubt {
+            _ if self == Self::Commands => false,
+            Unmeasured::NothingMatched => true,
+            Unmeasured::CommandFailed => !expects_error,
+            _ if expects_error || expected.recovered == Some(false) => false,
+            Unmeasured::NeverReady => self != Self::Other,
+            Unmeasured::NeverComplete => self == Self::Recovery,
+            _ => true,
+        }
+    }
 }

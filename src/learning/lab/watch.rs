@@ -1,4 +1,4 @@
-//! Follows the script of a failure, and begins the account at the instant at which it strikes.
+//! Records a cluster from the instant at which one failure strikes, and keeps its account up to date.
 
 use std::sync::Arc;
 
@@ -6,164 +6,136 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::failure::{Plan, Progress};
 
-use crate::account::{Account, Action, Secrets, actions, is_troubled};
-use crate::twin::Twin;
+use crate::account::{Account, Act, Ending, accounts};
+use crate::recorder::{Action, Findings, Recorder, actions};
+use crate::recording::{Fact, Recording, Secrets, quotation};
 
 /// A command that leaves no cause in the trace, such as one over ssh, is not waited for any longer.
 const STRIKE_TIME_MAX: SimDuration = SimDuration::from_secs(2);
+const PREPARATION_INTERVAL: SimDuration = SimDuration::from_millis(250);
 
 /// A failure from its first command on. Until it has struck, it has no account.
 #[derive(Clone)]
 pub struct Watch {
     /// `None` for a command that somebody has typed.
     pub plan: Option<Arc<Plan>>,
+    /// All has to be well for at least this long before the account ends.
+    pub(crate) calm: SimDuration,
     /// The scripts of the lab that still run.
     scripts: Vec<u64>,
     /// The failure's own script.
     cause: Option<u64>,
-    is_repaired: bool,
-    /// The error of a command that should have caused the failure, after the account has begun.
-    pub(crate) late_refusal: Option<String>,
+    /// Whether a command that should have caused the failure has failed after it had begun.
+    has_failed_late: bool,
     stage: Stage,
 }
 
 #[derive(Clone)]
 enum Stage {
-    Preparing(Box<Preparation>),
+    /// With the last cluster in which the failure had not begun.
+    Preparing(Box<Cluster>),
     Refused(String),
-    Begun(Box<Account>),
+    Begun(Box<Begun>),
 }
 
 #[derive(Clone)]
-struct Preparation {
-    /// The last cluster in which the failure had not begun.
-    before: Cluster,
-    twin: Option<Twin>,
-    /// When it strikes, if that is known beforehand. Otherwise its first command tells.
-    strikes_at: Option<SimTime>,
+struct Begun {
+    recorder: Recorder,
+    findings: Findings,
+    act: Act,
+    account: Option<Account>,
 }
 
 impl Watch {
-    /// `before` does not have the script yet. A sound cluster stays sound, so it needs no control.
+    /// `before` does not have the script yet.
     pub(crate) fn of_script(before: &Cluster, plan: Arc<Plan>, script: u64) -> Self {
-        let twin = is_troubled(before).then(|| Twin::new(before.clone(), None));
-        Self::preparing(
-            Preparation { before: before.clone(), twin, strikes_at: None },
-            plan,
-            script,
-        )
-    }
-
-    /// For a script that a timeline starts now. `twin` is the same cluster, in which it does not.
-    pub(crate) fn in_timeline(before: &Cluster, plan: Arc<Plan>, script: u64, twin: Twin) -> Self {
-        let strikes_at = plan.failure.prepare.is_empty().then(|| before.now());
-        Self::preparing(
-            Preparation { before: before.clone(), twin: Some(twin), strikes_at },
-            plan,
-            script,
-        )
-    }
-
-    fn preparing(preparation: Preparation, plan: Arc<Plan>, script: u64) -> Self {
-        let stage = Stage::Preparing(Box::new(preparation));
-        Self {
-            plan: Some(plan),
-            scripts: vec![script],
-            cause: Some(script),
-            is_repaired: false,
-            late_refusal: None,
-            stage,
-        }
+        let stage = Stage::Preparing(Box::new(before.clone()));
+        Self { plan: Some(plan), scripts: vec![script], cause: Some(script), ..Self::at(stage) }
     }
 
     /// For a command or a fault that has happened at `at`, and needs no script.
-    pub(crate) fn of_action(before: &Cluster, at: SimTime, twin: Option<Twin>) -> Self {
-        let stage = Stage::Begun(Box::new(Account::begin(before, at, None, twin)));
+    pub(crate) fn of_action(before: &Cluster, action: &Action) -> Self {
+        Self::at(Stage::begun(before, action.at, &|act, recording| Act {
+            done_at: Some(action.at),
+            ..act.naming(action.words(), recording)
+        }))
+    }
+
+    fn at(stage: Stage) -> Self {
         Self {
             plan: None,
+            calm: SimDuration::ZERO,
             scripts: Vec::new(),
             cause: None,
-            is_repaired: false,
-            late_refusal: None,
+            has_failed_late: false,
             stage,
         }
     }
 
     /// Notes a script that repairs the failure, and the sentence that tells of it.
     pub(crate) fn note_repair(&mut self, action: Action, script: u64) {
-        if let Stage::Begun(account) = &mut self.stage {
+        if let Stage::Begun(begun) = &mut self.stage {
             self.scripts.push(script);
-            self.is_repaired = true;
-            account.note_action(action);
+            begun.note(action);
         }
-    }
-
-    pub(crate) fn twin_mut(&mut self) -> Option<&mut Twin> {
-        match &mut self.stage {
-            Stage::Preparing(preparation) => preparation.twin.as_mut(),
-            Stage::Begun(account) => account.twin_mut(),
-            Stage::Refused(_) => None,
-        }
-    }
-
-    pub(crate) fn account_mut(&mut self) -> Option<&mut Account> {
-        let Stage::Begun(account) = &mut self.stage else { return None };
-        Some(account)
     }
 
     /// Takes in what has happened since the last call.
     pub(crate) fn observe(&mut self, cluster: &Cluster) {
         self.await_strike(cluster);
-        self.follow_scripts(cluster);
+        let Stage::Begun(begun) = &mut self.stage else { return };
+
+        // While a script of the lab runs, its commands are not told.
+        if self.scripts.is_empty() {
+            for action in begun.recorder.new_actions(cluster) {
+                begun.note(action);
+            }
+        }
+        begun.recorder.observe(cluster);
+
+        let Begun { recorder, act, .. } = &mut **begun;
+        self.scripts.retain(|script| {
+            let is_cause = Some(*script) == self.cause;
+            let end = follow_script(*script, is_cause, act, recorder, cluster);
+            self.has_failed_late |= is_cause && matches!(end, Some(Err(_)));
+            end.is_none()
+        });
+        act.awaits_repair = self.scripts.iter().any(|script| Some(*script) != self.cause);
+        begun.settle(cluster);
     }
 
     fn await_strike(&mut self, cluster: &Cluster) {
-        let Stage::Preparing(preparation) = &mut self.stage else { return };
-        let Preparation { before, twin, strikes_at } = &mut **preparation;
+        let (Stage::Preparing(before), Some(plan)) = (&mut self.stage, &self.plan) else { return };
         let strike = actions(cluster, before.trace().len()).next().map(|action| action.at);
         let is_late = cluster.now().since(before.now()) >= STRIKE_TIME_MAX;
 
         match Progress::of(cluster, self.scripts[0]) {
-            Progress::Preparing => *before = cluster.clone(),
+            Progress::Preparing => **before = cluster.clone(),
             Progress::Refused(error) => {
                 self.stage = Stage::Refused(Secrets::of(cluster).hide(&error))
             }
             Progress::Running if strike.is_none() && !is_late => {}
             _ => {
-                let at = strikes_at.or(strike).unwrap_or(before.now());
-                let account = Account::begin(before, at, self.plan.as_deref(), twin.take());
-                self.stage = Stage::Begun(Box::new(account));
+                let at = strike.unwrap_or(before.now());
+                self.stage = Stage::begun(before, at, &|act, _| {
+                    Act { calm: self.calm, ..act }.with_plan(plan)
+                });
             }
         }
-    }
-
-    fn follow_scripts(&mut self, cluster: &Cluster) {
-        let Stage::Begun(account) = &mut self.stage else { return };
-        account.observe(cluster, !self.scripts.is_empty());
-
-        self.scripts.retain(|script| {
-            match Progress::of(cluster, *script) {
-                Progress::Preparing | Progress::Running => return true,
-                Progress::Done => {}
-                Progress::CheckFailed(error) => account.note_failed_check(cluster.now(), &error),
-                // The repair has cut it short.
-                Progress::Refused(_) if self.is_repaired && Some(*script) == self.cause => {}
-                Progress::Refused(error) => {
-                    account.note_error(cluster.now(), &error);
-                    if Some(*script) == self.cause {
-                        self.late_refusal = Some(account.secrets.hide(&error));
-                    }
-                }
-            }
-            false
-        });
     }
 
     /// `None` until the failure has begun.
     #[must_use]
     pub fn account(&self) -> Option<&Account> {
-        let Stage::Begun(account) = &self.stage else { return None };
-        Some(account)
+        let Stage::Begun(begun) = &self.stage else { return None };
+        begun.account.as_ref()
+    }
+
+    /// `None` until the failure has begun.
+    #[must_use]
+    pub fn recording(&self) -> Option<&Recording> {
+        let Stage::Begun(begun) = &self.stage else { return None };
+        Some(&begun.recorder.recording)
     }
 
     /// Whether the commands of the failure have ended.
@@ -181,7 +153,7 @@ impl Watch {
     /// Whether a command that should have caused the failure has failed, before or after the account began.
     #[must_use]
     pub fn has_failed(&self) -> bool {
-        self.refusal().is_some() || self.late_refusal.is_some()
+        self.refusal().is_some() || self.has_failed_late
     }
 
     #[must_use]
@@ -189,9 +161,78 @@ impl Watch {
         self.refusal().is_some() || self.account().is_some_and(|it| it.ending().is_some())
     }
 
-    /// How much time may pass until the next observation. Most happens just after somebody acts.
-    pub(crate) fn interval(&self, now: SimTime) -> SimDuration {
-        let is_early = self.account().is_none_or(|it| now.since(it.acted_at).as_secs() < 10);
-        SimDuration::from_millis(if is_early { 250 } else { 1_000 })
+    /// How much time may pass until the next observation.
+    pub(crate) fn interval(&self) -> SimDuration {
+        let Stage::Begun(begun) = &self.stage else { return PREPARATION_INTERVAL };
+        begun.recorder.interval(begun.act.last_at())
     }
+}
+
+impl Stage {
+    fn begun(before: &Cluster, at: SimTime, aim: &dyn Fn(Act, &Recording) -> Act) -> Self {
+        let recorder = Recorder::new(before);
+        let act = aim(Act::new(at, &recorder, before), &recorder.recording);
+        Self::Begun(Box::new(Begun { recorder, findings: Findings::default(), act, account: None }))
+    }
+}
+
+impl Begun {
+    /// Whatever somebody does after the failure may be its cure.
+    fn note(&mut self, action: Action) {
+        if action.at > self.act.at {
+            self.act.repairs.push(action.at);
+        }
+        if let Some(account) = &mut self.account {
+            account.ending = Err(Fact::WaitsForMore {});
+        }
+        self.recorder.note(action.at, action.fact);
+    }
+
+    fn settle(&mut self, cluster: &Cluster) {
+        let acts = std::slice::from_ref(&self.act);
+        let mut new =
+            accounts(&self.recorder, acts, &mut self.findings, cluster, false).swap_remove(0);
+
+        // A container that is restarted over and over is well now and then, which is no news.
+        if let Some(old) = self.account.take()
+            && matches!(old.ending(), Some(Ending::Lasts { .. }))
+            && new.ending().is_none()
+            && new.length() == old.length()
+        {
+            new.ending = old.ending;
+        }
+        self.account = Some(new);
+    }
+}
+
+/// Notes how the script of a failure or of its repair has ended. Returns `None` while it runs, and
+/// the error of a command that was refused.
+pub(crate) fn follow_script(
+    script: u64,
+    is_cause: bool,
+    act: &mut Act,
+    recorder: &mut Recorder,
+    cluster: &Cluster,
+) -> Option<Result<(), String>> {
+    let now = cluster.now();
+    let end = match Progress::of(cluster, script) {
+        Progress::Preparing | Progress::Running => return None,
+        Progress::Done => Ok(()),
+        Progress::CheckFailed(error) => {
+            act.has_check_failed = true;
+            act.note_error(now, Fact::ScriptFailed { error: quotation(&error) }, recorder);
+            Ok(())
+        }
+        // The repair has cut it short.
+        Progress::Refused(_) if is_cause && !act.repairs.is_empty() => Ok(()),
+        Progress::Refused(error) => {
+            act.note_error(now, Fact::ScriptFailed { error: quotation(&error) }, recorder);
+            Err(recorder.recording.secrets.hide(&error))
+        }
+    };
+
+    if is_cause {
+        act.done_at = Some(now);
+    }
+    Some(end)
 }

@@ -18,9 +18,11 @@ use crate::scenario::Scenario;
 use crate::text::Text;
 use crate::visitors;
 
-/// podlab's own limits. Each entry is followed in two copies of the cluster.
+/// podlab's own limits.
 const ENTRIES_MAX: usize = 100;
 const LENGTH_MAX: SimDuration = SimDuration::from_secs(6 * 3_600);
+/// A run that ended sooner after its last entry would not have seen what that does.
+const AFTERMATH_MIN: SimDuration = SimDuration::from_secs(5);
 /// After the usual time to settle, Pods that are still starting get this much more.
 const START_TIME_MAX: SimDuration = SimDuration::from_secs(180);
 
@@ -168,7 +170,34 @@ pub(crate) fn timeline_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
 
     // A file with steps and no expectations is simply no experiment beyond the limits.
     let is_limited = spec.defaults.is_some() || spec.timeline.iter().any(|it| it.expect.is_some());
-    own.or_else(of_hosts).or_else(|| excess(&spec.timeline).filter(|_| is_limited))
+    own.or_else(of_hosts)
+        .or_else(|| duration_flaw(spec))
+        .or_else(|| excess(&spec.timeline).filter(|_| is_limited))
+}
+
+fn duration_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
+    let duration = spec.duration?.0;
+    let later = spec.timeline.iter().filter(|entry| !entry.at.is_before_arrival);
+    let last = later.map(|entry| entry.at.span.0 + entry.lasts.unwrap_or_default().0).max();
+
+    let (message, hint) = if has_task(spec) || spec.defaults.is_none() && last.is_none() {
+        (
+            "only an experiment has a duration".to_owned(),
+            "a lesson says how long it takes in `minutes`",
+        )
+    } else if duration > LENGTH_MAX {
+        (format!("an experiment lasts at most {LENGTH_MAX}"), "divide it among several files")
+    } else if let Some(last) = last.filter(|last| duration < *last + AFTERMATH_MIN) {
+        (
+            format!(
+                "the timeline acts until {last}, and has to be watched for {AFTERMATH_MIN} more"
+            ),
+            "`duration` counts from the start, like `at`",
+        )
+    } else {
+        return None;
+    };
+    Some(Flaw { pointer: "/spec/duration".to_owned(), message, hint: Some(hint.to_owned()) })
 }
 
 fn flaw_in(list: &str, timeline: &[TimelineEntry], is_experiment: bool) -> Option<Flaw> {

@@ -271,7 +271,6 @@ impl Lesson {
     /// words such as `hint`. Called every 100 ms of simulated time. The caller gives each input to
     /// [`Self::apply_input`] and to the cluster.
     pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
-        Schedule::keep_start(self, cluster);
         let step = self.current;
         self.observed.sync(cluster);
         self.tries.observe(cluster);

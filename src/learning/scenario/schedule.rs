@@ -1,7 +1,4 @@
 //! Plays the timeline of a scenario from the learner's arrival on.
-//!
-//! In an [experiment](crate::experiment) it also keeps the cluster as it was just before each entry.
-//! The lab goes on from there twice, with and without that entry, to see what it has caused.
 
 use std::sync::Arc;
 
@@ -15,6 +12,7 @@ use crate::format::Expectation;
 use crate::lesson::Lesson;
 use crate::scenario::Scenario;
 use crate::spec::TimelineEntry;
+pub use crate::timeline::CommandResult;
 use crate::timeline::{TimelineWatch, inputs_of};
 
 /// An entry of the timeline that is due after the arrival.
@@ -25,6 +23,8 @@ pub struct Cue {
     pub at: SimDuration,
     pub deed: Deed,
     pub expect: Option<Expectation>,
+    /// Its fault, its manifests and its lines, each as a command.
+    commands: Vec<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -42,7 +42,6 @@ pub struct Schedule {
     cues: Arc<[Cue]>,
     /// One for each cue that has been due.
     begun: Vec<Begun>,
-    mode: Mode,
 }
 
 #[derive(Clone)]
@@ -50,31 +49,6 @@ enum Begun {
     Failure(TimedFailure),
     Impossible(PlanError),
     Inputs(TimelineWatch),
-    LeftOut,
-}
-
-#[derive(Clone)]
-enum Mode {
-    Lesson,
-    /// With the state before each cue that has been due.
-    Experiment(Vec<Arc<Start>>),
-    /// In a copy that is about one cue. No later failure happens there.
-    Copy {
-        cue: usize,
-        side: Side,
-    },
-}
-
-/// Whether the cue that a copy is about happens in it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Side {
-    With,
-    Without,
-}
-
-struct Start {
-    cluster: Cluster,
-    lesson: Lesson,
 }
 
 /// The cues of a scenario, in the order of their times.
@@ -86,6 +60,7 @@ pub fn cues(scenario: &Scenario) -> Vec<Cue> {
         entry: index,
         at: entry.at.0,
         deed: Deed::of(entry, index, scenario),
+        commands: commands_of(entry),
         expect: scenario.written_entry(index).and_then(|it| it.expect),
     }));
     cues.stable_sort_by_key(|cue| cue.at);
@@ -146,9 +121,7 @@ fn commands_of(entry: &TimelineEntry) -> Vec<String> {
 
 impl Schedule {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        let mode =
-            if is_experiment(scenario) { Mode::Experiment(Vec::new()) } else { Mode::Lesson };
-        Self { cues: cues(scenario).into(), begun: Vec::new(), mode }
+        Self { cues: cues(scenario).into(), begun: Vec::new() }
     }
 
     #[must_use]
@@ -171,19 +144,6 @@ impl Schedule {
         self.cues.partition_point(|cue| cue.at <= since_arrival)
     }
 
-    /// To be called before a lesson observes the cluster, so that a copy can do the same.
-    pub(crate) fn keep_start(lesson: &mut Lesson, cluster: &Cluster) {
-        let due = lesson.schedule.count_due(cluster.now().since(lesson.arrived_at()));
-        if !matches!(&lesson.schedule.mode, Mode::Experiment(starts) if starts.len() < due) {
-            return;
-        }
-
-        let start = Arc::new(Start { cluster: cluster.clone(), lesson: lesson.clone() });
-        if let Mode::Experiment(starts) = &mut lesson.schedule.mode {
-            starts.resize(due, start);
-        }
-    }
-
     /// The inputs that have become due up to this long after the arrival.
     pub(crate) fn due(
         &mut self,
@@ -200,7 +160,6 @@ impl Schedule {
         for index in self.begun.len()..self.count_due(since_arrival) {
             let cue = &self.cues[index];
             self.begun.push(match &cue.deed {
-                _ if self.is_left_out(index) => Begun::LeftOut,
                 Deed::Break(wanted) => {
                     match TimedFailure::begin(wanted, cue.entry, scenario, cluster) {
                         Ok((failure, input)) => {
@@ -222,25 +181,6 @@ impl Schedule {
         inputs
     }
 
-    /// A later change stays in a copy, since it may be the repair.
-    fn is_left_out(&self, index: usize) -> bool {
-        let Mode::Copy { cue, side } = self.mode else { return false };
-        let is_failure = !matches!(self.cues[index].deed, Deed::Change(_));
-        index == cue && side == Side::Without || index > cue && is_failure
-    }
-
-    /// A copy of an experiment from just before a cue, in which the lesson observes next. `None`
-    /// until the cue has been due.
-    #[must_use]
-    pub fn copy_before(&self, cue: usize, side: Side) -> Option<(Cluster, Lesson)> {
-        let Mode::Experiment(starts) = &self.mode else { return None };
-        let start = starts.get(cue)?;
-
-        let mut lesson = start.lesson.clone();
-        lesson.schedule.mode = Mode::Copy { cue, side };
-        Some((start.cluster.clone(), lesson))
-    }
-
     /// `None` unless the cue is a `break` that has begun.
     #[must_use]
     pub fn failure(&self, cue: usize) -> Option<&TimedFailure> {
@@ -254,15 +194,24 @@ impl Schedule {
         match self.begun.get(cue)? {
             Begun::Impossible(error) => Some(error.to_string()),
             Begun::Inputs(watch) => watch.mishaps(cluster).into_iter().next().map(|it| it.error),
-            Begun::Failure(_) | Begun::LeftOut => None,
+            Begun::Failure(_) => None,
         }
     }
 
-    /// What the commands of a cue have printed.
+    /// The commands of a cue that have started, in the order of the file.
     #[must_use]
-    pub fn output(&self, cue: usize, cluster: &Cluster) -> String {
-        let Some(Begun::Inputs(watch)) = self.begun.get(cue) else { return String::new() };
-        watch.output(cluster)
+    pub fn commands(&self, cue: usize, cluster: &Cluster) -> Vec<CommandResult> {
+        let Some(Begun::Inputs(watch)) = self.begun.get(cue) else { return Vec::new() };
+        let Cue { deed, commands, .. } = &self.cues[cue];
+
+        let mut results = watch.results(commands, cluster);
+        // A fault that does harm is the entry itself, unless the word `fault` has failed.
+        if matches!(deed, Deed::Fault(_))
+            && results.first().is_some_and(|it| it.exit_code.is_none_or(|code| code == 0))
+        {
+            results.remove(0);
+        }
+        results
     }
 
     /// Whether a command of a cue still runs.

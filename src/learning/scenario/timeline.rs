@@ -9,18 +9,33 @@ use podlab_model::yaml;
 
 use super::command::{Command, CommandError};
 pub use super::compat::timeline::Timeline;
+use super::experiment::is_experiment;
 use super::scenario::Scenario;
 use super::script::{AS_ADMINISTRATOR, ScriptReader, to_bash};
 use super::spec::TimelineEntry;
 
 /// The first number of kubectl invocations that belong to the timeline.
 const TIMELINE_INVOCATIONS: u64 = 1 << 41;
+/// In an experiment, a script prints this and the exit code after each of its lines.
+const LINE_ENDS: &str = "podlab-line-ends:";
+/// It leaves `$?` as it is, and neither `set -e` nor `set -x` takes notice of it.
+const REPORT_END: &str = "{ podlab_report_end $? && :; } 2>/dev/null";
+
+/// One command of an entry, as far as it has run.
+#[derive(Clone, Debug)]
+pub struct CommandResult {
+    pub line: String,
+    pub output: String,
+    /// `None` while it runs.
+    pub exit_code: Option<i32>,
+}
 
 /// What a timeline has started, to tell its author of what failed; nobody else sees those errors.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TimelineWatch {
     /// Why faults found no target.
     missed_faults: Vec<Mishap>,
+    has_fault: bool,
     commands: Vec<u64>,
     /// The number and the text of each script.
     scripts: Vec<(u64, String)>,
@@ -43,23 +58,53 @@ impl TimelineWatch {
         watch
     }
 
-    pub(crate) fn output(&self, cluster: &Cluster) -> String {
-        let commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
-        let scripts =
-            self.scripts.iter().filter_map(|(number, _)| cluster.workstation().script(*number));
-        let of_scripts = scripts.map(|it| String::from_utf8_lossy(it.output()));
-        commands.map(|it| it.output().into()).chain(of_scripts).collect()
+    /// For the watch of one entry. `lines` are its fault, its manifests and its commands.
+    pub(crate) fn results(&self, lines: &[String], cluster: &Cluster) -> Vec<CommandResult> {
+        let (mut results, mut lines) = (Vec::new(), lines.iter().cloned());
+        let mut add = |output: &str, exit_code| {
+            results.extend(lines.next().map(|line| CommandResult {
+                line,
+                output: output.to_owned(),
+                exit_code,
+            }));
+        };
+
+        match self.missed_faults.first() {
+            Some(mishap) => add(&mishap.error, Some(1)),
+            None if self.has_fault => add("", Some(0)),
+            None => {}
+        }
+        for command in self.commands.iter().map(|number| cluster.invocation(*number)) {
+            add(command.map_or("", |it| it.output()), command.and_then(|it| it.exit_code()));
+        }
+
+        for script in self.scripts.iter().filter_map(|(it, _)| cluster.workstation().script(*it)) {
+            let output = String::from_utf8_lossy(script.output());
+            let mut rest = &*output;
+            while let Some((own, after)) = rest.split_once(LINE_ENDS)
+                && let Some((code, after)) = after.split_once('\n')
+                && let Ok(code) = code.parse()
+            {
+                add(own, Some(code));
+                rest = after;
+            }
+            add(rest, script.exit_code());
+        }
+        results
     }
 
     pub(crate) fn is_running(&self, cluster: &Cluster) -> bool {
-        let mut commands = self.commands.iter().filter_map(|number| cluster.invocation(*number));
+        // The cluster takes up an input only with its next step.
+        let mut commands = self.commands.iter().map(|number| cluster.invocation(*number));
         let mut scripts =
-            self.scripts.iter().filter_map(|(number, _)| cluster.workstation().script(*number));
-        commands.any(|it| it.exit_code().is_none()) || scripts.any(|it| it.exit_code().is_none())
+            self.scripts.iter().map(|(number, _)| cluster.workstation().script(*number));
+        commands.any(|it| it.is_none_or(|it| it.exit_code().is_none()))
+            || scripts.any(|it| it.is_none_or(|it| it.exit_code().is_none()))
     }
 
     /// To be called before the cluster gets the input.
     pub(crate) fn note(&mut self, input: &Input, cluster: &Cluster) {
+        self.has_fault |= matches!(input, Input::Fault(_));
         match input {
             Input::Fault(fault) if let Err(error) = cluster.preview(fault) => {
                 let what = format!("{} did nothing", fault.name());
@@ -67,7 +112,13 @@ impl TimelineWatch {
             }
             Input::Kubectl { invocation, .. } => self.commands.push(*invocation),
             Input::Script(script) => {
-                let text = script.text.lines().skip(1).collect::<Vec<_>>().join("; ");
+                let text = script
+                    .text
+                    .lines()
+                    .skip(1)
+                    .filter(|it| *it != REPORT_END)
+                    .collect::<Vec<_>>()
+                    .join("; ");
                 self.scripts.push((script.number, text));
             }
             _ => {}
@@ -113,7 +164,17 @@ pub(crate) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario)
     }
 
     if is_script(entry) {
-        let text = format!("{AS_ADMINISTRATOR}{}", to_script(&entry.run, scenario));
+        let text = if entry.run.len() > 1
+            && is_experiment(scenario)
+            && !scenario.is_early(number as usize)
+        {
+            let lines = to_lines(&entry.run, scenario).join(&format!("\n{REPORT_END}\n"));
+            format!(
+                "{AS_ADMINISTRATOR}; podlab_report_end() {{ echo {LINE_ENDS}$1; return $1; }}\n{lines}"
+            )
+        } else {
+            format!("{AS_ADMINISTRATOR}{}", to_script(&entry.run, scenario))
+        };
         inputs.push(Input::Script(ScriptInput { number: first, text, ..ScriptInput::default() }));
     }
     inputs
@@ -147,15 +208,18 @@ pub(super) fn to_script<'e>(
     entries: impl IntoIterator<Item = &'e String>,
     scenario: &Scenario,
 ) -> String {
+    to_lines(entries, scenario).iter().flat_map(|line| ["\n", line]).collect()
+}
+
+fn to_lines<'e>(entries: impl IntoIterator<Item = &'e String>, scenario: &Scenario) -> Vec<String> {
     let mut reader = ScriptReader::of(scenario);
-    let mut text = String::new();
+    let mut lines = Vec::new();
 
     for line in entries {
         // Here `$(pod …)` is left to the shell. So is a mistake, which `lint` reports.
         let command = read_line(&mut reader, line).ok();
         let bash = command.and_then(|command| to_bash(&command, &|_| Err(String::new())).ok());
-        text.push('\n');
-        text.push_str(bash.as_ref().unwrap_or(line));
+        lines.push(bash.unwrap_or_else(|| line.clone()));
     }
-    text
+    lines
 }

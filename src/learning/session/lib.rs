@@ -26,6 +26,7 @@ pub mod help;
 pub mod history;
 mod note;
 pub mod pace;
+pub mod past;
 pub mod progress;
 pub mod recording;
 pub mod releases;

@@ -2,13 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::Cluster;
 use podlab_engine::{SimTime, Sort};
-use podlab_scenario::{Lesson, waiver};
 
 use super::checkpoints::Checkpoint;
-use super::note::Note;
-use super::session::{Branch, Session, observation_instants};
+use super::past::Past;
+use super::session::{Branch, Session};
 
 impl Session {
     /// Whether the past is viewed.
@@ -106,41 +104,9 @@ impl Session {
 
     /// The state at `at`: replays the journal from the last checkpoint before it.
     fn replay_to(&self, at: SimTime) -> Checkpoint {
-        let from = self.checkpoints.latest_until(at);
-        let mut cluster = from.cluster.clone();
-        let mut lesson = from.lesson.clone();
-        // In a class, texts may have arrived since the checkpoint was made.
-        lesson.set_texts(&self.scenario);
-
-        let mut journal_len = from.journal_len;
-        for entry in &self.journal.entries()[from.journal_len..] {
-            if entry.at > at {
-                break;
-            }
-            replay_until(&mut cluster, &mut lesson, entry.at);
-            match Note::of(&entry.input) {
-                Some(Note::Evaluate) => _ = lesson.evaluate(&mut cluster),
-                Some(Note::Stay) => lesson.stay(),
-                Some(Note::Why) => podlab_scenario::teaching::note_why(&mut lesson),
-                Some(Note::TeachersFault) => waiver::announce_teachers_fault(&mut lesson),
-                Some(Note::Nano) => super::editor::set_nano(&mut cluster),
-                Some(Note::Turn(_)) => {}
-                _ => lesson.submit(&mut cluster, entry.input.clone()),
-            }
-            journal_len += 1;
-        }
-
-        replay_until(&mut cluster, &mut lesson, at);
+        let mut past = Past::from(self.checkpoints.latest_until(at), self);
+        past.advance(self, at);
+        let Past { cluster, lesson, journal_len } = past;
         Checkpoint { at, cluster, lesson, journal_len }
     }
-}
-
-/// Runs to `until`, evaluating the lesson at the same instants as the original run. The inputs of
-/// its timeline are in the journal, so they are not submitted again.
-fn replay_until(cluster: &mut Cluster, lesson: &mut Lesson, until: SimTime) {
-    for at in observation_instants(lesson.arrived_at(), cluster.now(), until) {
-        lesson.run_until(cluster, at);
-        lesson.evaluate(cluster);
-    }
-    lesson.run_until(cluster, until);
 }

@@ -18,9 +18,8 @@ fn try_in(scenario: &str, failure: &str) -> (Account, Cluster) {
 
 /// On the cluster's clock.
 fn second_of(account: &Account, id: &str) -> u64 {
-    let moment =
-        account.moments().into_iter().find(|it| it.sentences.iter().any(|it| it.message.id == id));
-    moment.unwrap_or_else(|| panic!("no {id} in\n{}", told(account))).at.as_secs()
+    let line = account.lines.iter().find(|it| it.message.id == id);
+    line.unwrap_or_else(|| panic!("no {id} in\n{}", told(account))).at.as_secs()
 }
 
 fn second_of_event(cluster: &Cluster, reason: &str) -> u64 {
@@ -38,7 +37,8 @@ fn sigkill_comes_when_the_grace_period_of_that_pod_is_over() {
             try_in(&kiosk(image, &format!("terminationGracePeriodSeconds: {grace}"), 2), failure);
 
         assert!(
-            told(&account).contains(&format!("0:{grace:02} The grace period of {grace} s is over")),
+            told(&account).lines().any(|it| it.starts_with(&format!("0:{grace:02} "))
+                && it.contains(&format!("the grace period of {grace} s is over"))),
             "{}",
             told(&account)
         );
@@ -47,10 +47,7 @@ fn sigkill_comes_when_the_grace_period_of_that_pod_is_over() {
                 .abs_diff(second_of_event(&cluster, "Killing") + grace)
                 <= 1
         );
-        assert_eq!(
-            account.outcome().stop.map(|it| (it.took.as_secs(), it.code)),
-            Some((grace, 137))
-        );
+        assert_eq!(account.outcome.stop.map(|it| (it.took.as_secs(), it.code)), Some((grace, 137)));
     }
 }
 
@@ -70,14 +67,14 @@ fn a_dead_node_costs_what_the_toleration_and_the_rate_make_it_cost() {
         assert!(evicted.abs_diff(not_ready + seconds) <= 1);
 
         // The warm-up has lost requests too, and those do not count.
-        let (load, outcome) = (&cluster.loads()[0], account.outcome());
+        let (load, outcome) = (&cluster.loads()[0], &account.outcome);
         assert_eq!(
-            outcome.requests_lost,
-            load.since(account.began_at().saturating_sub(SimDuration::from_secs(1))).lost()
+            outcome.requests_lost.own,
+            load.since(account.began_at.saturating_sub(SimDuration::from_secs(1))).lost()
         );
-        assert!(outcome.requests_lost < load.total().lost());
+        assert!(outcome.requests_lost.own < load.total().lost());
         assert!(
-            (outcome.requests_lost / u64::from(rate))
+            (outcome.requests_lost.own / u64::from(rate))
                 .abs_diff(outcome.recovered_after.unwrap().as_secs())
                 <= 2
         );
@@ -148,10 +145,10 @@ fn account_of(name: &str, cluster: &podlab_cluster::Cluster) -> String {
 #[test]
 fn a_partition_also_tells_what_the_side_that_is_cut_off_does() {
     let node = account_of("node-cut-off", lab());
-    assert!(node.contains("there keeps running") && node.contains("goes on running"), "{node}");
+    assert!(node.contains("keeps running") && node.contains("still runs"), "{node}");
 
     let master = account_of("leader-cut-off", lab());
-    assert!(master.contains("It gives up the lead"), "{master}");
+    assert!(master.contains("gives up the lead"), "{master}");
 }
 
 #[slow]
@@ -166,7 +163,7 @@ fn masters_are_not_counted_among_the_nodes_that_a_toleration_would_open() {
 fn a_failure_of_the_database_costs_orders_and_no_pages() {
     for failure in ["database-down", "volume-full", "claim-deleted"] {
         let account = Rehearsal::new(lab(), &plan(failure, lab()).unwrap()).finish().unwrap();
-        let [visitors, orders] = account.clients() else { panic!("the lab has two clients") };
+        let [visitors, orders] = &account.clients[..] else { panic!("the lab has two clients") };
         let text = told(&account);
 
         assert!(visitors.lost == 0 && orders.lost > 0, "{text}");
@@ -183,7 +180,7 @@ fn the_static_pods_of_a_master_without_power_are_not_told_as_a_workload() {
 
     let (_, text) = crate::harness::podlab(folder.path(), "run m.yaml");
     assert!(text.contains("loses power") && !text.contains("SIGTERM"), "{text}");
-    assert!(!text.contains("Pod of"), "{text}");
+    assert!(!text.contains("-master-"), "{text}");
 }
 
 #[slow]
@@ -193,6 +190,9 @@ fn a_dead_master_that_had_the_controller_manager_is_noticed_later_than_other_nod
     let (_, text) = crate::harness::podlab(folder.path(), "break master-down master-1");
     let text = Vec::from_iter(text.split_whitespace()).join(" ");
 
-    assert!(text.contains("takes over its lease") && !text.contains("Pod of master"), "{text}");
-    assert!(text.contains("s after its last heartbeat") && !text.contains("is 50 s old"), "{text}");
+    assert!(text.contains("takes over the lease") && !text.contains("Pod of master"), "{text}");
+    assert!(
+        text.contains("s after its last heartbeat") && !text.contains("after 50 s without"),
+        "{text}"
+    );
 }

@@ -15,12 +15,12 @@ use crate::harness::slow;
 fn symptoms(failure: &str) -> &'static [&'static str] {
     match failure {
         "pending" => &["Insufficient cpu"],
-        "sigterm" | "rollout" => &["The kubelet sends SIG"],
-        "sigterm-ignored" => &["sends SIGKILL, and the exit code is 137"],
+        "sigterm" | "rollout" => &["gets SIG", "get SIG", "ignores SIG"],
+        "sigterm-ignored" => &["The exit code is 137"],
         "crash-loop" => &["CrashLoopBackOff"],
         "out-of-memory" | "default-limit" => &["OOMKilled"],
         "image-pull" | "registry-down" => &["ErrImagePull"],
-        "liveness-fails" => &["has failed too often"],
+        "liveness-fails" => &["probe too often"],
         "pending-selector" => &["didn't match Pod's node affinity/selector"],
         "pending-taint" => &["untolerated taint"],
         "secret-missing" => &["secret \"lab-password\" not found"],
@@ -29,22 +29,22 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "metrics-down" => &["gets no metrics"],
         "no-endpoints" | "dns-down" | "database-down" => &["has no ready Pod left"],
         "wrong-port" | "policy-blocks" | "packet-loss" => &["Visitors have lost"],
-        "broken-release" => &["Visitors have lost", "readiness probe of"],
+        "broken-release" => &["Visitors have lost", "the readiness probe, and"],
         // An application with room to spare takes it, which is a result too.
-        "traffic-spike" => &["Visitors lost", "Visitors noticed nothing"],
-        "cpu-throttled" => &["Visitors have lost", "Visitors lost", "Visitors noticed nothing"],
+        "traffic-spike" => &["Visitors lost", "It cost none"],
+        "cpu-throttled" => &["Visitors have lost", "Visitors lost", "It cost none"],
         "claim-pending" => &["unbound immediate PersistentVolumeClaims"],
         "volume-full" => &["No space left on device"],
         "emptydir-lost" => &["No such file or directory"],
-        "claim-deleted" => &["The volume is deleted"],
+        "claim-deleted" => &["has its old volume deleted"],
         "quota-full" | "quota-blocks-rollout" => &["exceeded quota"],
         "master-down" | "leader-cut-off" | "quorum-lost" => &["kubectl could change nothing"],
-        "no-scheduler" => &["No scheduler is active"],
+        "no-scheduler" => &["No scheduler was active"],
         "etcd-full" => &["NOSPACE"],
         "certificates-expired" => &["certificate has expired"],
         "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" | "rack-down"
-        | "zone-down" => &["marks it NotReady"],
-        "drain" => &["allows the eviction"],
+        | "zone-down" => &["marked NotReady"],
+        "drain" => &["is evicted.", "are evicted."],
         "disk-full" => &["DiskPressure"],
         other => panic!("{other} has no symptom in this test"),
     }
@@ -79,7 +79,7 @@ fn break_and_repair<'f>(
             Ok(_) if name == "claim-deleted" => {
                 unwell.iter().all(|it| matches!(it, Subject::Load(_)))
             }
-            Ok(account) => account.outcome().recovered_after.is_some() && unwell.is_empty(),
+            Ok(account) => account.outcome.recovered_after.is_some() && unwell.is_empty(),
             Err(_) => false,
         };
         if !is_healthy {

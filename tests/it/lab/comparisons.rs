@@ -13,7 +13,7 @@ use super::{kiosk, lab, open, plan};
 use crate::harness::slow;
 
 fn compare(cluster: &Cluster, plan: Arc<Plan>) -> Comparison {
-    let baseline = Rehearsal::new(cluster, &plan).finish().unwrap().outcome();
+    let baseline = Rehearsal::new(cluster, &plan).finish().unwrap().outcome;
     Comparison::new(catalog::lab().unwrap(), cluster, plan, baseline).finish()
 }
 
@@ -96,10 +96,10 @@ fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_any_application() {
         for cluster in [&sound, pending.cluster()] {
             let plan = Arc::new(Plan::new(&nothing, cluster, None).unwrap());
             let account = Rehearsal::new(cluster, &plan).finish().unwrap();
-            let outcome = account.outcome();
-            assert_eq!(account.moments(), []);
+            let outcome = account.outcome;
+            assert_eq!(account.lines, []);
             assert_eq!(
-                (outcome.requests_lost, outcome.recovered_after),
+                (outcome.requests_lost.own, outcome.recovered_after),
                 (0, Some(SimDuration::ZERO))
             );
         }
@@ -154,7 +154,7 @@ fn the_best_protection_helps_when_it_is_really_applied() {
         cluster.submit(script.into_input(&cluster, Starter::Learner));
         let cluster = later(&cluster, 120_000);
         let again = Arc::new(first.again(&cluster).unwrap());
-        let outcome = Rehearsal::new(&cluster, &again).finish().unwrap().outcome();
+        let outcome = Rehearsal::new(&cluster, &again).finish().unwrap().outcome;
 
         assert!(comparison.range(&[outcome]).most < comparison.range(comparison.reference()).least);
         applied += 1;

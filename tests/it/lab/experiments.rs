@@ -25,17 +25,17 @@ spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
 ";
 
 /// An experiment with these lines in its `spec`, and one Pod behind a Service.
-fn experiment(spec: &str) -> String {
+pub(super) fn experiment(spec: &str) -> String {
     format!(
         "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {{name: day}}\nspec:\n  {spec}\n---\n{WEB}"
     )
 }
 
-fn run(text: &str, options: &str) -> (i32, String) {
+pub(super) fn run(text: &str, options: &str) -> (i32, String) {
     podlab(folder_with("day.yaml", text).path(), format!("run day.yaml {options}").trim_end())
 }
 
-fn failures(text: &str) -> (i32, Vec<Value>) {
+pub(super) fn failures(text: &str) -> (i32, Vec<Value>) {
     let (code, output) = run(text, "-o json");
     let last: Value = serde_json::from_str(output.lines().last().unwrap()).expect(&output);
     (code, last["failures"].as_array().unwrap().clone())
@@ -58,6 +58,10 @@ fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     for name in catalog::experiment_names() {
         let (code, output) = podlab(folder.path(), &format!("run {name}"));
         assert!(code == 0 && listed.contains(name), "{output}");
+        if name == "pod-shutdown" {
+            let guide = include_str!("../../../docs/guides/experiments.md");
+            assert!(output.contains(example(guide, "2 A Pod gets SIGTERM\n")), "{output}");
+        }
         insta::assert_snapshot!(name, output);
     }
 }

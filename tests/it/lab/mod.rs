@@ -6,8 +6,10 @@ mod catalogue;
 mod command;
 mod comparisons;
 mod experiments;
+mod judge;
 mod overlap;
 mod own_applications;
+mod results;
 mod traffic_spike;
 
 use std::sync::{Arc, LazyLock};

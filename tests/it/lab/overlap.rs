@@ -3,7 +3,6 @@
 use std::sync::{Arc, LazyLock};
 
 use podlab_cluster::Cluster;
-use podlab_engine::SimDuration;
 use podlab_lab::{Account, Comparison, Ending, LabError, Programme, Rehearsal};
 use podlab_scenario::failure::{self, Plan};
 use podlab_scenario::{Run, catalog};
@@ -44,13 +43,15 @@ fn nothing_is_inherited_from(first: &str) {
 
     for (second, _) in FAILURES.iter().filter(|(name, _)| *name != first) {
         let account = account(second, &broken);
-        let (text, outcome) = (told(&account), account.outcome());
+        let (text, outcome) = (told(&account), &account.outcome);
         let context = format!("{second} after {first}:\n{text}");
 
         // A master without a scheduler says that a new Pod "would stay Pending".
         let seen = text.replace("would stay Pending", "");
-        assert!(foreign.iter().all(|it| !seen.contains(it)), "{context}");
-        assert_eq!(account.earlier().is_some(), first != "sigterm", "{context}");
+        // Two of them really meet: the new Pods of either run into what the other has set up.
+        let do_meet = [first, second].iter().all(|it| matches!(*it, "pending" | "quota-full"));
+        assert_eq!(foreign.iter().any(|it| seen.contains(it)), do_meet, "{context}");
+        assert_eq!(account.earlier.is_some(), first != "sigterm", "{context}");
 
         // Whether it recovers is its own matter, and so is what it costs.
         assert_eq!(
@@ -58,7 +59,7 @@ fn nothing_is_inherited_from(first: &str) {
             matches!(*second, "sigterm" | "master-down"),
             "{context}"
         );
-        assert_eq!(outcome.read_only > SimDuration::ZERO, *second == "master-down", "{context}");
+        assert_eq!(outcome.seconds_without_changes.own > 0, *second == "master-down", "{context}");
         let lost = match *second {
             _ if first == "no-endpoints" => 0..=0,
             "pending" | "master-down" => 0..=0,
@@ -66,7 +67,7 @@ fn nothing_is_inherited_from(first: &str) {
             _ => 0..=35,
         };
         // These are the visitors of the pages. An order also needs the DNS, which runs on a master.
-        assert!(lost.contains(&account.clients()[0].lost), "{context}");
+        assert!(lost.contains(&account.clients[0].lost), "{context}");
 
         // Its cure brings back the cluster as the first failure has left it.
         if outcome.recovered_after.is_none() {
@@ -117,8 +118,11 @@ fn no_failure_inherits_from_a_dead_master() {
 #[test]
 fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it() {
     let [alone, second] =
-        [lab().clone(), after("pending")].map(|it| account("sigterm", &it).outcome());
-    assert!(alone.requests_lost > 20 && alone.requests_lost.abs_diff(second.requests_lost) <= 5);
+        [lab().clone(), after("pending")].map(|it| account("sigterm", &it).outcome);
+    assert!(
+        alone.requests_lost.own > 20
+            && alone.requests_lost.own.abs_diff(second.requests_lost.own) <= 5
+    );
 
     // Losses are counted by whole seconds.
     let [alone, second] = [alone, second].map(|it| it.recovered_after.unwrap().as_secs());
@@ -129,7 +133,7 @@ fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it
 #[test]
 fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
     let broken = after("pending");
-    let (plan, baseline) = (plan("sigterm", &broken), account("sigterm", &broken).outcome());
+    let (plan, baseline) = (plan("sigterm", &broken), account("sigterm", &broken).outcome);
     let comparison = Comparison::new(catalog::lab().unwrap(), &broken, plan, baseline).finish();
 
     assert!(!comparison.alternatives.is_empty());
@@ -163,12 +167,11 @@ fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_a_broken_cluster() {
 ";
     let programme = Programme::finished(open(&(kiosk("podlab/web", "nodeName: box-2", 10) + own)));
     let account = programme.items[2].account().unwrap();
-    let outcome = account.outcome();
+    let outcome = &account.outcome;
 
-    assert!(outcome.anyway.requests_lost > 0 && account.earlier().is_some());
-    assert_eq!((account.length(), outcome.requests_lost), (0, 0), "{}", told(account));
-    assert_eq!(
-        (outcome.outage, outcome.recovered_after),
-        (SimDuration::ZERO, Some(SimDuration::ZERO))
-    );
+    assert!(outcome.requests_lost.anyway > 0 && account.earlier.is_some());
+    assert_eq!((account.length(), outcome.requests_lost.own), (0, 0), "{}", told(account));
+    assert_eq!(outcome.harms, []);
+    // The visitors are not served, so nothing is called well.
+    assert_eq!(outcome.recovered_after, None);
 }

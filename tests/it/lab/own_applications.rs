@@ -93,7 +93,7 @@ fn a_budget_that_blocks_a_drain_is_named_and_no_second_one_is_offered() {
 fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
     let container = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: example}]";
     let output = broken("sigterm --from", &deployment("db", "replicas: 1", container));
-    assert!(output.contains("The data is lost.") && !output.contains("replicas"), "{output}");
+    assert!(output.contains("The data of db is lost.") && !output.contains("replicas"), "{output}");
 }
 
 #[slow]
@@ -143,7 +143,7 @@ fn a_database_under_a_name_of_its_own_is_known_by_its_port() {
     let db =
         deployment("db", "replicas: 1", "image: acme/shop-db:1, ports: [{containerPort: 5432}]");
     let output = broken("sigterm --from", &db);
-    assert!(output.contains("The data is lost.") && !output.contains("replicas"), "{output}");
+    assert!(output.contains("The data of db is lost.") && !output.contains("replicas"), "{output}");
 }
 
 #[slow]
@@ -187,7 +187,7 @@ fn a_chart_in_which_every_container_is_killed_points_to_the_signal() {
 
 #[slow]
 #[test]
-fn an_account_names_all_masters_that_were_off_before_and_tells_only_of_its_own() {
+fn no_master_is_marked_not_ready_once_the_quorum_is_lost() {
     let entries =
         (1..=3).map(|it| format!("{{at: {}s, break: master-down, target: master-{it}}}", it * 20));
     let spec = format!(
@@ -196,10 +196,11 @@ fn an_account_names_all_masters_that_were_off_before_and_tells_only_of_its_own()
     );
     let text = with_two_servers("exec nginx -g 'daemon off;'", &spec, "run a.yaml");
 
-    assert!(text.contains("These machines have no power: master-1, master-2."), "{text}");
-    let second =
-        text.split("master-2 loses power").nth(1).unwrap().split("A master loses").next().unwrap();
-    assert!(second.contains("NotReady") && !second.contains("master-1"), "{second}");
+    assert!(text.contains("master-1 is still off, master-2 is still off, and master-3"), "{text}");
+    assert!(text.contains("has 2 of its 5 members") && !text.contains("NotReady"), "{text}");
+
+    let json = with_two_servers("exec nginx -g 'daemon off;'", &spec, "run a.yaml -o json");
+    assert!(json.contains("These machines have no power: master-1, master-2."), "{json}");
 }
 
 #[test]

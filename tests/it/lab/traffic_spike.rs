@@ -13,7 +13,7 @@ fn four_in_ten_visitors_fail_whenever_the_crowd_comes() {
         let mut cluster = lab().clone();
         cluster.run_until(cluster.now() + SimDuration::from_millis(millis));
         let plan = plan("traffic-spike", &cluster).unwrap();
-        Rehearsal::new(&cluster, &plan).finish().unwrap().clients()[0].lost
+        Rehearsal::new(&cluster, &plan).finish().unwrap().clients[0].lost
     });
     assert!(lost.iter().all(|of_600| (200..=300).contains(of_600)), "{lost:?}");
 }

@@ -1,33 +1,30 @@
-//! `podlab run` and `podlab test` for an experiment: its cluster, an account of each failure, and
-//! a closing table.
+//! `podlab run` and `podlab test` for an experiment: its cluster, a section for each failure, and
+//! the whole run with its table.
 
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
 use podlab_app::lab::report::Sentence;
 use podlab_app::lab::results::{self, Summary};
-use podlab_app::lab::{overview, words};
+use podlab_app::lab::sections::{self, Entry, Section};
+use podlab_app::lab::{overview, standing, words};
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
-use podlab_app::text::{fit, width};
-use podlab_lab::{Figure, Item, Programme, Verdict};
-use podlab_scenario::schedule::Deed;
+use podlab_app::text::{cut, fit, width};
+use podlab_lab::{Item, Programme, Verdict};
 use podlab_scenario::test::{Check, Report, check_lint};
-use podlab_scenario::{Language, Run, Scenario};
+use podlab_scenario::{Language, Run, Scenario, lint};
 use podlab_session::quoted;
 
-use super::account::{self, write_moments, write_paragraph};
+use super::page::Page;
+use super::{document, table};
 use crate::args::{self, Format};
 use crate::console::Console;
-use crate::failure::Failure;
+use crate::failure::{Failure, warn};
+use crate::mistakes::as_load_error;
 use crate::progress_line::Doing;
 use crate::timeline::Timeline;
 use crate::{BAD_INPUT, NOT_MET};
-
-/// As wide as the clock of a moment.
-const INDENT: &str = "        ";
 
 /// Plays the timeline. Returns 1 if an expectation is missed, and 2 if a failure could not happen.
 pub(crate) fn run(
@@ -36,47 +33,44 @@ pub(crate) fn run(
     language: Language,
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
+    // Lines that race each other would otherwise look like a result.
+    for finding in lint(&scenario).into_iter().filter(|it| it.path.contains("timeline")) {
+        warn(as_load_error(finding));
+    }
+
     let locale = &Locale::new(language);
     let _progress = out.progress(Doing::Simulating(language))?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
-    let mut programme = Programme::of(run.lesson());
+    let mut programme = Programme::of(run.lesson(), run.cluster());
 
-    let is_text = args.output == Format::Text;
+    let (page, is_text) = (&mut Page::new(out, locale), args.output == Format::Text);
     if is_text {
-        write_cluster(&run, locale, out)?;
+        write_cluster(&run, page)?;
     }
 
-    let mut events =
-        (args.events || !is_text).then(|| Timeline::without_secrets(args.output, &run));
+    let mut events = Timeline::of_experiment(args.output, &run);
     let end = args.until.map(|span| programme.started_at + span);
-    let (mut now, mut printed) = (run.now(), 0);
     loop {
-        if let Some(events) = &mut events {
-            events.show(&run, out)?;
+        if args.events || !is_text {
+            events.show(&run, page.out)?;
         }
-
-        // Accounts may overlap. Each is printed whole, after those that began before it.
-        let is_last = programme.is_over() || end.is_some_and(|end| now >= end);
-        let is_due = |item: &&Item| is_text && (item.is_over() || is_last && item.has_begun());
-        while let Some(item) = programme.items.get(printed).filter(is_due) {
-            write_item(&programme, item, locale, out)?;
-            printed += 1;
-        }
-        if is_last {
+        if programme.is_over() {
             break;
+        } else if end.is_some_and(|end| run.now() >= end) {
+            programme.stop(run.cluster());
+        } else {
+            programme.step(&mut run);
         }
-        now = programme.step(&mut run, now, events.is_some());
     }
 
     let code = exit_code(&programme);
     if is_text {
-        write_results(args, &programme, locale, out)?;
+        write_course(&programme, page)?;
+        table::write(&programme, page)?;
+        write_next_steps(args, &programme, page)?;
+        write_end(&programme, page)?;
     } else {
-        let failures = failures(&programme).map(|item| document(&programme, item, locale));
-        let (at, failures) = (run.now().as_micros(), Value::from_iter(failures));
-        let last =
-            json!({"at": at, "solved": code == 0, "goals": 0, "reached": 0, "failures": failures});
-        writeln!(out, "{last}")?;
+        writeln!(out, "{}", document::programme(&programme, code == 0, locale))?;
     }
     Ok(code)
 }
@@ -95,68 +89,134 @@ fn exit_code(programme: &Programme) -> u8 {
     }
 }
 
-fn write_cluster(run: &Run, locale: &Locale, out: &mut Console<'_>) -> io::Result<()> {
-    out.heading(locale.read(&run.scenario().spec().title))?;
-    out.wrapped("", Meaning::Text, &overview::sentences(locale, run.scenario(), run.cluster()))?;
+fn write_cluster(run: &Run, page: &mut Page<'_, '_>) -> io::Result<()> {
+    let locale = page.locale;
+    page.out.heading(locale.read(&run.scenario().spec().title))?;
+    for sentence in overview::sentences(locale, run.scenario(), run.cluster()) {
+        page.say("", Meaning::Text, &sentence)?;
+    }
 
     let rows = overview::rows(locale, run.cluster()).into_iter();
     let rows = Vec::from_iter(rows.map(|row| vec![row.name, row.state, row.remarks]));
     for line in aligned(&rows) {
-        writeln!(out, "  {line}")?;
+        writeln!(page.out, "  {line}")?;
     }
     for trouble in overview::troubles(locale, run.cluster()) {
-        out.wrapped("", Meaning::Warning, &trouble)?;
+        page.say("", Meaning::Warning, &trouble)?;
     }
-    out.flush()
+    page.gap()?;
+    page.out.flush()
 }
 
-fn write_item(
+/// The sections, and the chart of the whole run unless one of them has it already.
+fn write_course(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()> {
+    let (locale, sections) = (page.locale, sections::of(programme));
+    let charts =
+        Vec::from_iter(sections.iter().map(|it| it.chart(locale, programme, page.columns)));
+    let drawn = Vec::from_iter(charts.iter().flatten());
+
+    // The first chart explains the signs of all.
+    let mut unexplained = &drawn[..];
+    for (section, chart) in sections.iter().zip(&charts) {
+        write_headings(programme, section, page)?;
+        if let Some(chart) = chart {
+            page.chart(chart, std::mem::take(&mut unexplained))?;
+        }
+
+        let happenings = section.happenings(locale, programme);
+        page.happenings(&happenings, programme.started_at)?;
+        if !happenings.is_empty() {
+            page.gap()?;
+        }
+        for entry in &section.entries {
+            write_result(programme, section, entry, page)?;
+        }
+    }
+
+    let whole = Section::whole(programme).chart(locale, programme, page.columns);
+    if let Some(chart) = whole
+        && drawn.len() > 1
+    {
+        page.out.heading(locale.text("experiment-whole-run"))?;
+        page.chart(&chart, &[&chart])?;
+    }
+    Ok(())
+}
+
+fn write_headings(
     programme: &Programme,
-    item: &Item,
-    locale: &Locale,
-    out: &mut Console<'_>,
+    section: &Section<'_>,
+    page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
-    let report = results::report(locale, programme, item);
-    let (title, clock) = (results::title(locale, programme, item), results::clock(item));
-    let clock = format!("{clock:>6}  ");
-    writeln!(out)?;
-    if !item.is_failure() {
-        out.wrapped(&clock, Meaning::Accent, &format!("$ {title}"))?;
-        return item.output().lines().try_for_each(|line| writeln!(out, "{INDENT}{line}"));
+    for Entry { number, item } in &section.entries {
+        let Some(number) = number else { continue };
+        let title = format!("{number} {}", results::title(page.locale, programme, item));
+        page.out.heading(cut(&title, page.columns, page.symbols.ellipsis()))?;
+        if let Some(plan) = item.plan() {
+            let secrets = &programme.recording().secrets;
+            page.commands("  ", &Vec::from_iter(plan.causes().iter().map(|it| secrets.hide(it))))?;
+        }
     }
-
-    out.heading(title)?;
-    write_moments(&report, out)?;
-
-    let mut result = Vec::from_iter(report.wait.map(|wait| Sentence::new(wait, Meaning::Busy)));
-    result.extend(report.result);
-    write_paragraph(if report.moments.is_empty() { &clock } else { INDENT }, &result, out)?;
-    for verdict in &report.verdicts {
-        out.wrapped(INDENT, verdict.meaning, &signed(verdict))?;
-    }
-
-    let lasts =
-        item.is_over() && item.account().is_some_and(|it| it.outcome().recovered_after.is_none());
-    if let Some(plan) = item.plan().filter(|_| lasts && item.repaired_after().is_none()) {
-        account::write_cure(INDENT, plan, locale, out)?;
-    }
-    out.flush()
+    Ok(())
 }
 
-fn write_results(
+fn write_result(
+    programme: &Programme,
+    section: &Section<'_>,
+    entry: &Entry<'_>,
+    page: &mut Page<'_, '_>,
+) -> io::Result<()> {
+    let Entry { number: Some(number), item } = *entry else { return Ok(()) };
+    let report = results::report(page.locale, programme, item);
+
+    // What was broken before stands above, and is repeated only as the reason for an error.
+    let mut sentences = Vec::new();
+    if item.error().is_some() {
+        sentences.extend(report.earlier.map(|it| Sentence::new(it, Meaning::Muted)));
+    }
+    sentences.extend(report.wait.map(|wait| Sentence::new(wait, Meaning::Busy)));
+    sentences.extend(report.result);
+    let head = format!("  {number}  ");
+    page.sentences(&head, &sentences)?;
+
+    let indent = " ".repeat(head.len());
+    let lasts =
+        item.is_over() && item.account().is_some_and(|it| it.outcome.recovered_after.is_none());
+    // After other entries, its own repair may not be enough, or may have been made already.
+    let is_alone = item.earlier().is_none()
+        && section.entries.iter().filter(|it| !it.item.only_looks()).count() == 1;
+    if let Some(plan) = item.plan()
+        && is_alone
+        && lasts
+        && item.repaired_after().is_none()
+    {
+        page.cure(&indent, plan)?;
+    }
+    for Sentence { text, meaning } in &report.verdicts {
+        page.say(&format!("{indent}{} ", page.symbols.symbol(*meaning)), *meaning, text)?;
+    }
+    page.gap()
+}
+
+/// How the cluster stands, why, and what that means for the expectations.
+fn write_end(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()> {
+    let locale = page.locale;
+    let mut sentences = vec![standing::sentence(locale, programme.recording())];
+    sentences.extend(
+        programme.last_causes.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text)),
+    );
+    sentences.extend(results::conclusion(locale, programme));
+    page.sentences("", &sentences)
+}
+
+fn write_next_steps(
     args: &args::Run,
     programme: &Programme,
-    locale: &Locale,
-    out: &mut Console<'_>,
+    page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
-    writeln!(out)?;
+    let locale = page.locale;
     if programme.items.is_empty() {
-        out.wrapped("", Meaning::Text, &locale.text("experiment-nothing"))?;
-    }
-    write_table(programme, locale, out)?;
-    if let Some(Sentence { text, meaning }) = results::conclusion(locale, programme) {
-        writeln!(out)?;
-        out.line(meaning, text)?;
+        page.say("", Meaning::Text, &locale.text("experiment-nothing"))?;
     }
 
     let seed = if args.seed == 1 { String::new() } else { format!(" --seed {}", args.seed) };
@@ -168,9 +228,9 @@ fn write_results(
     });
     let watch = vec![locale.text("experiment-watch"), format!("podlab play {place}")];
 
-    writeln!(out)?;
     let lines = aligned(&Vec::from_iter(help.into_iter().chain([watch])));
-    lines.iter().try_for_each(|line| writeln!(out, "{line}"))
+    lines.iter().try_for_each(|line| page.out.line(Meaning::Muted, line))?;
+    page.gap()
 }
 
 /// The failure whose protections are most worth comparing: one that has missed an expectation, or
@@ -178,43 +238,11 @@ fn write_results(
 fn worst(programme: &Programme) -> Option<&Item> {
     let harms = programme.items.iter().rev().filter_map(|item| {
         let has_missed = item.verdicts().iter().any(|it| !it.is_met());
-        let lost = item.account()?.outcome().requests_lost;
+        let lost = item.account()?.outcome.requests_lost.own;
         let is_worth_it = (has_missed || lost > 0) && !item.plan()?.failure.protections.is_empty();
         is_worth_it.then(|| ((has_missed, item.repaired_after().is_none(), lost), item))
     });
     harms.max_by_key(|(harm, _)| *harm).map(|(_, item)| item)
-}
-
-fn write_table(programme: &Programme, locale: &Locale, out: &mut Console<'_>) -> io::Result<()> {
-    let summaries = Vec::from_iter(failures(programme).map(|item| Summary::of(locale, item)));
-    if summaries.is_empty() {
-        return Ok(());
-    }
-
-    let has_expectations = summaries.iter().any(|it| !it.expected.text.is_empty());
-    let headings = [
-        locale.text("experiment-column-failure"),
-        locale.text("experiment-column-target"),
-        locale.text("lab-by-requests"),
-        locale.text("experiment-column-recovery"),
-        if has_expectations { locale.text("experiment-column-expected") } else { String::new() },
-    ];
-    let rows = summaries.iter().map(|summary| {
-        let Summary { name, target, requests_lost, recovery, expected } = summary;
-        let verdict = (!expected.text.is_empty()).then(|| signed(expected));
-        [name, target, requests_lost, recovery].into_iter().cloned().chain(verdict).collect()
-    });
-
-    let lines = aligned(&Vec::from_iter([headings.to_vec()].into_iter().chain(rows)));
-    out.heading(&lines[0])?;
-    for (line, Summary { expected, .. }) in lines[1..].iter().zip(&summaries) {
-        out.line(if expected.text.is_empty() { Meaning::Text } else { expected.meaning }, line)?;
-    }
-    Ok(())
-}
-
-fn signed(verdict: &Sentence) -> String {
-    format!("{} {}", if verdict.meaning == Meaning::Good { "✔" } else { "✘" }, verdict.text)
 }
 
 /// Rows of cells as lines whose columns stand below each other.
@@ -227,45 +255,6 @@ fn aligned(rows: &[Vec<String>]) -> Vec<String> {
         Vec::from_iter(cells).join("   ").trim_end().to_owned()
     };
     rows.iter().map(line).collect()
-}
-
-/// What `podlab break -o json` prints, without the comparison, and with the entry's expectations.
-fn document(programme: &Programme, item: &Item, locale: &Locale) -> Value {
-    let mut fields = match item.account() {
-        Some(account) => account::document(item.plan(), account, locale),
-        None => json!({}),
-    };
-    if item.plan().is_none() {
-        let Summary { name, target, .. } = Summary::of(locale, item);
-        fields["failure"] = name.into();
-        fields["title"] = results::title(locale, programme, item).into();
-        fields["target"] = target.into();
-        fields["commands"] = match &item.cue.deed {
-            Deed::Break(_) => json!([]),
-            Deed::Fault(_) => json!([fields["title"]]),
-            Deed::Change(commands) => json!(commands),
-        };
-    }
-
-    fields["atSeconds"] = item.cue.at.as_secs().into();
-    fields["complete"] = (item.is_over() && item.error().is_none()).into();
-    fields["error"] = item.error().map(ToString::to_string).into();
-    fields["expectations"] = item.verdicts().iter().map(verdict_document).collect();
-    fields
-}
-
-fn verdict_document(verdict: &Verdict) -> Value {
-    let value = |figure| match figure {
-        Figure::Amount(amount) => json!(amount),
-        Figure::Code(code) => json!(code),
-        Figure::Flag(flag) => json!(flag),
-    };
-    json!({
-        "cost": verdict.cost,
-        "expected": value(verdict.expected),
-        "measured": verdict.measured.ok().map(value),
-        "met": verdict.is_met(),
-    })
 }
 
 /// The checks of `podlab test`: each failure happens, and meets its expectations.

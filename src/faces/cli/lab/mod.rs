@@ -2,8 +2,11 @@
 //! the same for the failures of a timeline.
 
 mod account;
+mod document;
 pub(crate) mod experiment;
+mod page;
 mod survival;
+mod table;
 
 use std::io::Write;
 use std::path::PathBuf;

@@ -4,17 +4,18 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
+use podlab_app::lab::harms;
 use podlab_app::lab::words::{count, target as name, time};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
-use podlab_engine::SortedSet;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_kubectl::words::quoted;
 use podlab_lab::production::{self, FAILURES, RATE};
-use podlab_lab::{Account, LabError};
+use podlab_lab::{Account, HarmKind, LabError};
 use podlab_model::ObjectKey;
 
-use super::account::with_costs;
+use super::document::with_costs;
 use super::{Break, Stage};
 use crate::args::Format;
 use crate::console::Console;
@@ -32,7 +33,7 @@ pub(super) fn print(
 ) -> Result<(), Failure> {
     let workloads = production::workloads(&stage.cluster);
     let Some(first) = workloads.first() else {
-        return Err(Failure::input("there is no Deployment or StatefulSet to break"));
+        return Err(Failure::input("there is no Deployment, StatefulSet or DaemonSet to break"));
     };
     let path = args.path.as_deref();
     let rows = workloads.iter().map(|it| (it, production::try_all(&stage.cluster, it, path)));
@@ -60,8 +61,10 @@ pub(super) fn print(
         for result in &results {
             match result {
                 Ok(account) => {
-                    stand_ins.extend(account.stand_ins().map(str::to_owned));
-                    notes.extend(account.unreached().map(|_| locale.text("lab-all-unmeasured")));
+                    stand_ins.extend(account.stand_ins.iter().cloned());
+                    if account.is_focus_unreached {
+                        notes.insert(locale.text("lab-all-unmeasured"));
+                    }
                 }
                 Err(error) => _ = notes.insert(format!("{}: {error}", name(workload))),
             }
@@ -107,32 +110,40 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
     let Ok(account) = result else {
         return Cell { meaning: Meaning::Muted, text: locale.text("lab-all-untried") };
     };
-    let outcome = account.outcome();
+    let (outcome, mut worst, mut others) = (&account.outcome, None, Vec::new());
+    let is_down = outcome.seconds_without_pod.still_grows && outcome.seconds_without_target > 0;
 
-    let harm = if account.is_focus_unwell() {
-        Some(locale.text(if account.is_focus_down() { "lab-all-lasts" } else { "lab-all-stuck" }))
-    } else if outcome.has_check_failed {
-        Some(locale.text("lab-all-blocked"))
-    } else if outcome.requests_lost > 0 && account.bystander().is_none() {
-        Some(locale.with("lab-all-lost", &[("lost", count(outcome.requests_lost).into())]))
+    // A row is about one workload. Of its outages, the gravest stands last among the harms.
+    for harm in outcome.damage().filter(|it| it.object.is_none() || it.object == account.focus) {
+        match harm.kind {
+            HarmKind::NoReadyPod { seconds } => {
+                let time = time(locale, SimDuration::from_secs(seconds));
+                worst = Some(locale.with("lab-all-down", &[("time", time.into())]));
+            }
+            HarmKind::RequestsLost { count: lost } if !account.is_focus_unreached => {
+                worst = Some(locale.with("lab-all-lost", &[("lost", count(lost).into())]))
+            }
+            HarmKind::Lasts if harm.object.is_some() => {
+                worst = Some(locale.text(if is_down { "lab-all-lasts" } else { "lab-all-stuck" }))
+            }
+            HarmKind::RequestsLost { .. } | HarmKind::Lasts => {}
+            HarmKind::CommandFailed => others.push(locale.text("lab-all-blocked")),
+            HarmKind::Killed { .. } => others.push(locale.text("lab-all-killed")),
+            HarmKind::Crashed { .. } => others.push(locale.text("lab-all-crashes")),
+            _ => others.push(harms::phrase(locale, harm)),
+        }
+    }
+
+    let all = Vec::from_iter(worst.into_iter().chain(others));
+    if !all.is_empty() {
+        return Cell { meaning: Meaning::Bad, text: all.join(", ") };
+    }
+    let (meaning, id) = if account.is_focus_unreached || outcome.requests_lost.anyway > 0 {
+        (Meaning::Warning, "experiment-not-measured")
+    } else if outcome.requests_lost.value().is_ok() {
+        (Meaning::Good, "lab-all-survives")
     } else {
-        let is_felt = outcome.outage.as_millis() >= 500;
-        is_felt
-            .then(|| locale.with("lab-all-down", &[("time", time(locale, outcome.outage).into())]))
-    };
-    let others = [
-        (outcome.has_lost_data, "lab-all-data"),
-        (outcome.stop.is_some_and(|stop| stop.was_killed), "lab-all-killed"),
-        (outcome.has_failed_stop, "lab-all-failed-stop"),
-    ];
-    let others = others.into_iter().filter(|(is_so, _)| *is_so).map(|(_, id)| locale.text(id));
-
-    let all = Vec::from_iter(harm.into_iter().chain(others));
-    let (meaning, id) = match account.unreached().or(account.bystander()) {
-        _ if !all.is_empty() => return Cell { meaning: Meaning::Bad, text: all.join(", ") },
-        Some(_) => (Meaning::Warning, "experiment-not-measured"),
-        None if outcome.has_measured_requests => (Meaning::Good, "lab-all-survives"),
-        None => (Meaning::Text, "lab-all-stays-ready"),
+        (Meaning::Text, "lab-all-stays-ready")
     };
     Cell { meaning, text: locale.text(id) }
 }
@@ -140,8 +151,8 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
 fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {
     let failures = FAILURES.iter().zip(results).map(|(failure, result)| match result {
         Ok(account) => {
-            let stand_ins = Value::from_iter(account.stand_ins());
-            with_costs(json!({"failure": failure, "standIns": stand_ins}), &account.outcome())
+            let stand_ins = &account.stand_ins;
+            with_costs(json!({"failure": failure, "standIns": stand_ins}), &account.outcome)
         }
         Err(error) => json!({"failure": failure, "error": error.to_string()}),
     });

@@ -162,7 +162,7 @@ pub(super) fn settle(ui: &mut Ui) {
     }
 
     // An experiment has no story but its programme.
-    let is_experiment = ui.active.as_ref().is_some_and(|it| it.view().lab.programme.is_some());
+    let is_experiment = ui.active.as_ref().is_some_and(|it| it.view().lab.programme().is_some());
     let is_at_story = ui.stack.story_depth() == LESSON_DEPTH && !ui.stack.has_screen_over_view();
     if is_experiment && is_at_story && ui.stack.view() == View::Lesson && !ui.is_plain {
         let had_shell = ui.stack.front().name() == ScreenName::Prompt;

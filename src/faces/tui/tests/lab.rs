@@ -41,7 +41,7 @@ fn from_home_a_pod_is_pending_after_two_keys() {
 
     learner.press("enter");
     learner.wait(SimDuration::from_secs(1));
-    assert_says(&mut learner, "so the Pod stays Pending");
+    assert_says(&mut learner, "stays Pending: 0/6 nodes are available");
 
     skip_to_the_end(&mut learner);
     insta::assert_snapshot!("result-80x24", learner.screen());
@@ -53,7 +53,7 @@ fn a_failure_that_is_typed_at_the_prompt_is_found_in_the_list() {
         let mut learner = Learner::at("lab", LARGE);
         learner.press(&format!("'{line}' enter enter"));
         learner.wait(SimDuration::from_secs(1));
-        assert_says(&mut learner, "so the Pod stays Pending");
+        assert_says(&mut learner, "stays Pending: 0/6 nodes are available");
     }
 }
 
@@ -122,7 +122,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     assert_says(&mut learner, "+ lifecycle: + preStop:");
     learner.press("enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "Visitors noticed nothing.");
+    assert_says(&mut learner, "It cost none of the");
 
     learner.press("? l");
     assert_eq!(learner.session().scenario().name(), "zero-lost");
@@ -135,7 +135,7 @@ fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
     learner.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
     learner.wait(SimDuration::from_secs(3));
     assert_says(&mut learner, "0:00 You run kubectl drain node-2");
-    assert_says(&mut learner, "allows the eviction of a Pod of web");
+    assert_says(&mut learner, "web-78q8t is evicted");
 
     learner.press("? left");
     assert!(learner.session().is_in_the_past());
@@ -224,7 +224,7 @@ fn an_experiment_shows_its_programme_and_keeps_every_account() {
 
     // `podlab run broken-service` prints the same figure.
     learner.press("? left");
-    assert_says(&mut learner, "Visitors lost 202 of 290 requests.");
+    assert_says(&mut learner, "Visitors lost 202 of 302 requests.");
 
     // The programme is the story, so esc does not close it.
     learner.press("esc esc esc");
@@ -238,7 +238,7 @@ fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
     learner.run("kubectl set selector service web app=web");
     learner.wait(SimDuration::from_secs(8));
     assert_says(&mut learner, "You run kubectl set selector service web app=web.");
-    assert_says(&mut learner, "All visitors are served again.");
+    assert_says(&mut learner, "are all served again");
 
     learner.run("undo");
     learner.wait(SimDuration::from_secs(8));

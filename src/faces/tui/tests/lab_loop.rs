@@ -139,8 +139,8 @@ fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let scenario = podlab_scenario::load("sigterm-1.yaml", &text).unwrap();
 
     let programme = Programme::finished(Run::open(scenario.into(), 1).unwrap());
-    let outcome = programme.items[0].account().unwrap().outcome();
-    assert!(outcome.requests_sent > 0 && outcome.requests_lost == 0, "{text}");
+    let outcome = programme.items[0].account().unwrap().outcome.clone();
+    assert!(outcome.requests_sent > 0 && outcome.requests_lost.own == 0, "{text}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use podlab_classroom::answers::{Cost, Effect, Hindrance, Recovery};
 use podlab_engine::SimTime;
-use podlab_lab::{Account, Ending, Follower, whole_seconds};
+use podlab_lab::{Account, Ending, Follower, HarmKind, whole_seconds};
 
 /// What has become of the order of the instant `at`, whose effect was last `known`.
 pub(super) fn follow(follower: &Follower, at: SimTime, known: Effect) -> Effect {
@@ -22,19 +22,15 @@ pub(super) fn follow(follower: &Follower, at: SimTime, known: Effect) -> Effect 
 }
 
 fn cost(account: &Account) -> Cost {
-    let outcome = account.outcome();
-    // Losses for another reason may hide those of the failure, or be taken for them.
-    let is_counted = match outcome.requests_lost {
-        0 => outcome.has_measured_requests && outcome.anyway.requests_lost == 0,
-        _ => !outcome.was_losing,
-    };
-
-    let seconds_without_pod = whole_seconds(outcome.outage);
+    let outcome = &account.outcome;
+    let seconds_without_pod = outcome.seconds_without_pod.own;
     Cost {
-        requests_lost: is_counted.then_some(outcome.requests_lost),
+        requests_lost: outcome.requests_lost.value().ok(),
         seconds_without_pod,
-        seconds_without_changes: whole_seconds(outcome.read_only),
-        has_lost_data: outcome.has_lost_data,
+        seconds_without_changes: outcome.seconds_without_changes.own,
+        has_lost_data: outcome.has(&HarmKind::DataLost),
+        // That it lasts is told by `recovery`.
+        has_damage: Some(outcome.damage().any(|harm| harm.kind != HarmKind::Lasts)),
         recovery: match account.ending() {
             // A workload that was scaled to zero is as it was asked to be, and serves nobody.
             Some(Ending::Recovered { after })

@@ -1,7 +1,7 @@
 //! A comparison of protections as a small bar chart.
 
 use podlab_engine::SimDuration;
-use podlab_lab::{Alternative, Comparison, Conclusion, Effect, Outcome, Range};
+use podlab_lab::{Alternative, Comparison, Conclusion, Effect, HarmKind, Outcome, Range};
 use podlab_scenario::failure::{Cost, Plan, Protection};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -48,7 +48,7 @@ impl Chart {
             first.note = locale.text("lab-note-cached");
         }
         let (own, range) = (
-            comparison.range(&[comparison.baseline]).most,
+            comparison.range(std::slice::from_ref(&comparison.baseline)).most,
             comparison.range(comparison.reference()),
         );
         if !(range.least..=range.most).contains(&own)
@@ -165,7 +165,7 @@ pub(super) fn figure(locale: &Locale, cost: Cost, range: Range, typical: &Outcom
         _ => time(locale, SimDuration::from_secs(size)),
     };
 
-    match (cost, typical.has_check_failed) {
+    match (cost, typical.has(&HarmKind::CommandFailed)) {
         (Cost::Recovery, _) if typical.is_open => format!("> {}", time(locale, typical.watched)),
         (Cost::Recovery, _) if typical.recovered_after.is_none() => locale.text("lab-never"),
         (Cost::Data, true) => locale.text("lab-data-lost"),
@@ -192,8 +192,8 @@ fn note(
         Cost::Stopping if let Some(stop) = outcome.stop => {
             locale.with("lab-note-exit", &[("code", stop.code.into())])
         }
-        Cost::Recovery | Cost::Check | Cost::Api if outcome.requests_lost > 0 => {
-            locale.sentence("lab-note-lost", &[("lost", &count(outcome.requests_lost))])
+        Cost::Recovery | Cost::Check | Cost::Api if outcome.requests_lost.own > 0 => {
+            locale.sentence("lab-note-lost", &[("lost", &count(outcome.requests_lost.own))])
         }
         // The figure of a cure is mostly its own delay.
         _ if let Some((delay, recovery)) =
@@ -203,7 +203,7 @@ fn note(
             timed("lab-note-after-cure", recovery.saturating_sub(delay.0))
         }
         Cost::Recovery | Cost::Data | Cost::Check => String::new(),
-        Cost::Requests if lasts && outcome.requests_lost > 0 => {
+        Cost::Requests if lasts && outcome.requests_lost.own > 0 => {
             let is_cut = comparison.baseline.recovered_after.is_none();
             timed(
                 "lab-note-lasts",
@@ -211,7 +211,7 @@ fn note(
             )
         }
         _ if lasts => locale.text("lab-note-stuck"),
-        _ if outcome.has_check_failed => locale.text("lab-note-check"),
+        _ if outcome.has(&HarmKind::CommandFailed) => locale.text("lab-note-check"),
         _ => String::new(),
     }
 }

@@ -2,8 +2,10 @@
 //!
 //! | module | its job |
 //! |---|---|
-//! | [`words`] [`report`] [`chart`] | an account and a comparison in sentences and bars |
-//! | [`overview`] [`results`] | an experiment in words: its cluster, and what each entry has cost |
+//! | [`words`] [`lines`] [`harms`] | names and times, the lines of a recording, and harms |
+//! | [`time_chart`] | the lanes of a recording on one time axis |
+//! | [`report`] [`chart`] | an account and a comparison in sentences and bars |
+//! | [`overview`] [`sections`] [`results`] [`standing`] | an experiment in words: its cluster, its course, what each entry has cost, and its end |
 //! | [`state`] | follows the open session, skips ahead, and starts the lab's scripts |
 //! | `repairs` | repairs what is broken and applies a protection, before the next failure |
 //! | [`dial`] [`runs`] | the value of a protection that one can change, and the runs of a failure side by side |
@@ -17,6 +19,8 @@ pub mod account;
 pub mod board;
 pub mod chart;
 pub mod dial;
+pub mod harms;
+pub mod lines;
 pub mod list;
 pub mod overview;
 pub mod pane;
@@ -26,6 +30,9 @@ mod repairs;
 pub mod report;
 pub mod results;
 pub mod runs;
+pub mod sections;
+pub mod standing;
 pub mod state;
+pub mod time_chart;
 pub mod typed;
 pub mod words;

@@ -27,7 +27,7 @@ pub struct Row {
 
 /// The machines and the visitors.
 #[must_use]
-pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> String {
+pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Vec<String> {
     let masters = cluster.control_plane_nodes().len();
     let nodes = cluster.spec().worker_names().count();
     let machines =
@@ -41,7 +41,7 @@ pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Str
             if is_stepless(scenario) { "experiment-no-service" } else { "experiment-no-load" };
         sentences.extend(["experiment-no-visitors", advice].map(|id| locale.text(id)));
     }
-    sentences.join(" ")
+    sentences
 }
 
 /// How often a load calls what, and from where.

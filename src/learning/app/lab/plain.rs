@@ -10,6 +10,7 @@ use super::state::is_of_interest;
 use super::{account, board, results};
 use crate::context::Context;
 use crate::plain::block::Block;
+use crate::symbols::Meaning;
 
 #[derive(Default)]
 pub struct PrintedAccount {
@@ -44,7 +45,7 @@ impl PrintedAccount {
             return lines.into_iter().map(|it| Block::Text(it.text)).collect();
         }
 
-        if let Some(programme) = &active.view.lab.programme {
+        if let Some(programme) = active.view.lab.programme() {
             let news = self.news_of_programme(context, programme);
             if !news.is_empty() {
                 return news;
@@ -163,7 +164,9 @@ impl PrintedAccount {
 /// What was broken before, and then each sentence with its time.
 fn moment_lines(report: &Report) -> impl Iterator<Item = String> {
     let sentences = report.moments.iter().flat_map(|moment| {
-        moment.sentences.iter().map(move |it| format!("{} {}", moment.clock(), it.text))
+        // A count of repeats grows, and would be printed again and again.
+        let facts = moment.sentences.iter().filter(|it| it.meaning != Meaning::Muted);
+        facts.map(move |it| format!("{} {}", moment.clock(), it.text))
     });
     report.earlier.clone().into_iter().chain(sentences)
 }

@@ -14,7 +14,7 @@ use crate::symbols::Meaning;
 #[must_use]
 pub fn shown(active: &ActiveSession) -> Option<&Programme> {
     let lab = &active.view.lab;
-    lab.programme.as_ref().filter(|_| !lab.shows_own_failure)
+    if lab.shows_own_failure { None } else { lab.programme() }
 }
 
 /// The entry that the learner has chosen, or else the last that has begun.
@@ -42,7 +42,7 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
         let summary = (!spec.summary.is_empty()).then(|| context.read(&spec.summary).to_owned());
         blocks.extend(summary.map(|text| LabBlock::say(text, Meaning::Text)));
         let cluster = overview::sentences(context.locale, &programme.scenario, session.cluster());
-        blocks.push(LabBlock::say(cluster, Meaning::Muted));
+        blocks.push(LabBlock::say(cluster.join(" "), Meaning::Muted));
     }
 
     let next = programme.items.iter().position(|item| !item.has_begun());
@@ -95,22 +95,19 @@ fn state(context: &Context<'_>, item: &Item) -> String {
         return String::new();
     }
 
-    let Summary { recovery, expected, .. } = Summary::of(context.locale, item);
-    let outcome = item.account().map(podlab_lab::Account::outcome);
-    let cost = match outcome {
-        Some(it) if it.requests_lost > 0 => {
-            context.sentence("lab-all-lost", &[("lost", &words::count(it.requests_lost))])
+    let Summary { result, requests_lost, is_met, .. } = Summary::of(context.locale, item);
+    let cost = match (item.account(), requests_lost) {
+        (None, _) => result,
+        (Some(account), None | Some(0)) if account.outcome.recovered_after.is_none() => {
+            context.text("lab-all-lasts")
         }
-        Some(it) if it.recovered_after.is_none() => context.text("lab-all-lasts"),
-        Some(_) if results::has_measured_requests(item) => {
-            context.sentence("lab-all-lost", &[("lost", "0")])
-        }
-        Some(_) => String::new(),
-        None => recovery,
+        (_, Some(lost)) => context.sentence("lab-all-lost", &[("lost", &words::count(lost))]),
+        (_, None) => String::new(),
     };
-    match expected.text.is_empty() {
-        true => cost,
-        false => format!("{cost} {}", context.symbols.symbol(expected.meaning)),
+    match is_met {
+        Some(true) => format!("{cost} {}", context.symbols.symbol(Meaning::Good)),
+        Some(false) => format!("{cost} {}", context.symbols.symbol(Meaning::Bad)),
+        None => cost,
     }
 }
 

@@ -2,14 +2,19 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
-use podlab_lab::{Account, Ending, Tone};
-use podlab_scenario::failure::{Cost, Plan, Target};
+use podlab_lab::{Account, Ending, HarmKind, Unmeasured};
+use podlab_scenario::failure::{Cost, Plan};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::words::{count, time};
+use super::harms;
+use super::lines::Line;
+use super::words::{count, time, whole_seconds};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
+
+/// A failure in a large cluster may harm hundreds of workloads.
+const HARMS_MAX: usize = 8;
 
 #[derive(Default)]
 pub struct Report {
@@ -24,6 +29,7 @@ pub struct Report {
     pub verdicts: Vec<Sentence>,
 }
 
+/// What has happened within one second.
 pub struct Moment {
     pub at: SimTime,
     pub after: SimDuration,
@@ -71,141 +77,127 @@ impl Report {
 
     #[must_use]
     pub fn new(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Self {
-        let mut moments = Vec::from_iter(account.moments().into_iter().map(|moment| {
-            let sentences = moment.sentences.iter().map(|sentence| {
-                let meaning = match sentence.tone {
-                    Tone::Plain => Meaning::Text,
-                    Tone::Harm => Meaning::Bad,
-                    Tone::Relief => Meaning::Good,
-                };
-                Sentence::new(locale.finding(&sentence.message), meaning)
-            });
-            Moment { at: moment.at, after: moment.after, sentences: sentences.collect() }
-        }));
+        Self::on_clock(locale, plan, account, account.began_at)
+    }
 
-        if let Some(plan) = plan {
-            if moments.first().is_none_or(|first| first.after > SimDuration::ZERO) {
-                moments.insert(
-                    0,
-                    Moment {
-                        at: account.began_at(),
-                        after: SimDuration::ZERO,
-                        sentences: Vec::new(),
-                    },
-                );
-            }
-            let opening = plan.fill(locale.read(&plan.failure.say));
-            moments[0].sentences.insert(0, Sentence::new(opening, Meaning::Text));
-            if plan.failure.target == Target::Node && plan.site.focus().is_none() {
-                moments[0]
-                    .sentences
-                    .insert(1, Sentence::new(locale.text("lab-empty-node"), Meaning::Warning));
-            }
+    /// `zero` is the instant that is `0:00`.
+    #[must_use]
+    pub fn on_clock(
+        locale: &Locale,
+        plan: Option<&Plan>,
+        account: &Account,
+        zero: SimTime,
+    ) -> Self {
+        let mut moments: Vec<Moment> = Vec::new();
+        for line in lines(locale, plan, account, zero) {
+            let after = SimDuration::from_secs(line.at.since(zero).as_secs());
+            let mut sentences =
+                moments.pop_if(|last| last.after == after).map_or_else(Vec::new, |it| it.sentences);
+            sentences.push(line.sentence());
+            sentences.extend(line.repeats.map(|text| Sentence::new(text, Meaning::Muted)));
+            moments.push(Moment { at: line.at, after, sentences });
         }
 
-        let cost = plan.map_or(Cost::Requests, |plan| plan.failure.cost);
-        let is_replicated = plan.is_some_and(|it| it.site.replicas() > Some(1));
+        let mut result = requests(locale, account);
+        if let Some(ending) = account.ending() {
+            result.extend(costs(locale, plan, account));
+            result.extend(conclusion(locale, account, ending));
+        }
         Self {
-            earlier: account.earlier().map(|finding| earlier(locale, finding)),
+            earlier: account.earlier.as_ref().map(|finding| earlier(locale, finding)),
             moments,
             wait: account.wait().map(|wait| locale.finding(&wait)),
-            result: [costs(locale, cost, account, is_replicated), ending(locale, cost, account)]
-                .concat(),
+            result,
             verdicts: Vec::new(),
         }
     }
+}
+
+/// What the failure says of itself, and then the lines of its account.
+#[must_use]
+pub fn lines(locale: &Locale, plan: Option<&Plan>, account: &Account, zero: SimTime) -> Vec<Line> {
+    let facts = Vec::from_iter(account.lines.iter().map(|told| Line::of(locale, told, zero)));
+    let opening = plan.map(|plan| Line::opening(locale, plan, account.began_at, &facts));
+    opening.into_iter().flatten().chain(facts).collect()
 }
 
 pub(super) fn earlier(locale: &Locale, finding: &Message) -> String {
     locale.sentence("lab-earlier", &[("finding", &locale.finding(finding))])
 }
 
-fn costs(locale: &Locale, cost: Cost, account: &Account, is_replicated: bool) -> Vec<Sentence> {
-    let outcome = account.outcome();
+fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
+    let measure = account.outcome.requests_lost;
+    let [lost, anyway, sent] =
+        [measure.own, account.lost_meanwhile, account.outcome.requests_sent].map(count);
+    let name = account.focus.as_ref().map_or("", |key| &key.name);
+    let has_ended = account.ending().is_some();
+
     let mut sentences = Vec::new();
-    let mut say =
-        |id, values: &[_], meaning| sentences.push(Sentence::new(locale.with(id, values), meaning));
-    let lasting = |span| ("time", time(locale, span).into());
+    let mut say = |id, values: &[(&'static str, &str)], meaning| {
+        sentences.push(Sentence::new(locale.sentence(id, values), meaning))
+    };
+    match measure.value() {
+        Ok(1..) => {
+            let id = if has_ended && !measure.still_grows { "lab-lost" } else { "lab-lost-so-far" };
+            say(id, &[("lost", &lost), ("sent", &sent)], Meaning::Bad);
+            if account.clients.len() > 1 {
+                say(
+                    "lab-lost-by-client",
+                    &[("clients", &by_client(locale, account))],
+                    Meaning::Bad,
+                );
+            }
+        }
+        Ok(0) if has_ended && account.lost_meanwhile == 0 => {
+            say("lab-lost-none", &[("sent", &sent)], Meaning::Good)
+        }
+        Err(Unmeasured::Unreached | Unmeasured::NoVisitors)
+            if has_ended && account.is_focus_unreached =>
+        {
+            say("lab-unreached", &[("name", name)], Meaning::Warning)
+        }
+        Ok(_) | Err(_) => {}
+    }
+    if account.lost_meanwhile > 0 && has_ended {
+        say("lab-lost-anyway", &[("lost", &anyway)], Meaning::Muted);
+    }
+    sentences
+}
 
-    if outcome.requests_lost > 0 {
-        let is_final = account.ending().is_some() && !outcome.is_losing;
-        let id = if is_final { "lab-lost" } else { "lab-lost-so-far" };
-        let counts = [
-            ("lost", count(outcome.requests_lost).into()),
-            ("sent", count(outcome.requests_sent).into()),
-        ];
-        say(id, &counts, Meaning::Bad);
-        if account.clients().len() > 1 {
-            say(
-                "lab-lost-by-client",
-                &[("clients", by_client(locale, account).into())],
-                Meaning::Bad,
-            );
-        }
-        if let Some(workload) = account.bystander() {
-            say(
-                "lab-lost-by-others",
-                &[("name", workload.name.to_string().into())],
-                Meaning::Warning,
-            );
-        }
-        if outcome.was_losing {
-            say("lab-lost-before", &[], Meaning::Warning);
-        }
+fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentence> {
+    let outcome = &account.outcome;
+    let mut sentences = Vec::new();
+    let mut say = |text, meaning| sentences.push(Sentence::new(text, meaning));
+
+    if let Some(symptom) = account.missing_symptom {
+        say(locale.sentence("lab-no-symptom", &[("symptom", &symptom.name())]), Meaning::Warning);
     }
-    if account.ending().is_none() {
-        return sentences;
+    let mut notable = harms::notable(outcome);
+    for harm in notable.by_ref().take(HARMS_MAX) {
+        say(
+            harms::sentence(locale, harm),
+            if harm.kind.is_damage() { Meaning::Bad } else { Meaning::Warning },
+        );
+    }
+    if let more @ 1.. = notable.count() {
+        say(locale.with("lab-more-harms", &[("count", more.into())]), Meaning::Warning);
     }
 
-    if let Some(symptom) = account.missing_symptom() {
-        say("lab-no-symptom", &[("symptom", symptom.name().into())], Meaning::Warning);
-    }
-    if let Some(workload) = account.unreached() {
-        say("lab-unreached", &[("name", workload.name.to_string().into())], Meaning::Warning);
-    } else if outcome.anyway.requests_lost > 0 {
-        let lost = ("lost", count(outcome.anyway.requests_lost).into());
-        say("lab-lost-anyway", &[lost], Meaning::Muted);
-    } else if outcome.requests_lost == 0 && outcome.requests_sent > 0 {
-        say("lab-lost-none", &[], Meaning::Good);
-    }
-    if let Some(workload) =
-        account.focus().filter(|_| outcome.requests_lost == 0 && outcome.outage.as_secs() > 0)
+    if let Some(stop) = outcome.stop
+        && !stop.was_killed
+        && plan.is_some_and(|it| it.failure.cost == Cost::Stopping)
     {
-        say(
-            "lab-outage",
-            &[("name", workload.name.to_string().into()), lasting(outcome.outage)],
-            Meaning::Bad,
-        );
+        say(locale.sentence("lab-stopped", &[("time", &time(locale, stop.took))]), Meaning::Good);
     }
-    if let Some((workload, span)) = account.other_outage() {
-        say(
-            "lab-outage",
-            &[("name", workload.name.to_string().into()), lasting(span)],
-            Meaning::Bad,
-        );
-    }
-    if outcome.read_only.as_secs() > 0 {
-        say("lab-read-only", &[lasting(outcome.read_only)], Meaning::Bad);
-    }
-    if let Some(stop) = outcome.stop.filter(|_| cost == Cost::Stopping) {
-        say(
-            "lab-stopped",
-            &[lasting(stop.took)],
-            if stop.was_killed { Meaning::Bad } else { Meaning::Good },
-        );
-    }
-    if outcome.has_lost_data {
-        say("lab-data-gone", &[], Meaning::Bad);
-    }
-    if outcome.has_lost_data && is_replicated {
-        say("lab-data-may-have-copies", &[], Meaning::Warning);
+    if outcome.has(&HarmKind::DataLost) && plan.is_some_and(|it| it.site.replicas() > Some(1)) {
+        say(locale.text("lab-data-may-have-copies"), Meaning::Warning);
     }
     sentences
 }
 
 /// `/ 0 of 600; /order 58 of 60`
 fn by_client(locale: &Locale, account: &Account) -> String {
-    let shares = account.clients().iter().map(|client| {
+    let shares = account.clients.iter().map(|client| {
         let (lost, sent) = (count(client.lost), count(client.sent));
         let values = [("name", &*client.address), ("lost", &lost), ("sent", &sent)];
         locale.sentence("lab-lost-of-client", &values)
@@ -213,49 +205,43 @@ fn by_client(locale: &Locale, account: &Account) -> String {
     Vec::from_iter(shares).join(&locale.text("picture-read-separator"))
 }
 
-fn ending(locale: &Locale, cost: Cost, account: &Account) -> Vec<Sentence> {
+fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Sentence> {
     let plain = |id, meaning| Sentence::new(locale.text(id), meaning);
     let timed = |id, span, meaning| {
         Sentence::new(locale.sentence(id, &[("time", &time(locale, span))]), meaning)
     };
-    let reason = |message| Sentence::new(locale.finding(message), Meaning::Text);
+    let because = |first, findings: &[Message]| {
+        let reasons = findings.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text));
+        Vec::from_iter([first].into_iter().chain(reasons))
+    };
 
-    let outcome = account.outcome();
-    let has_harmed = outcome.requests_lost > 0
-        || outcome.has_check_failed
-        || outcome.has_lost_data
-        || outcome.has_failed_stop;
-    let mut sentences = match account.ending() {
-        None => return Vec::new(),
-        // That the Pods are back is beside the point of these.
-        Some(Ending::Recovered { .. }) if matches!(cost, Cost::Data | Cost::Stopping) => Vec::new(),
-        Some(Ending::Recovered { .. }) if outcome.has_check_failed && !outcome.was_treated => {
-            vec![plain("lab-check-failed", Meaning::Bad)]
+    let outcome = &account.outcome;
+    let mut sentences = match ending {
+        // That the Pods are back is beside the point then.
+        Ending::Recovered { .. } if outcome.has(&HarmKind::DataLost) => Vec::new(),
+        Ending::Recovered { after } if account.is_bystander => {
+            vec![timed("lab-others-recovered", *after, Meaning::Text)]
         }
-        Some(Ending::Recovered { after })
-            if after.as_secs() == 0 && (has_harmed || account.unreached().is_some()) =>
-        {
+        Ending::Lasts { findings } if account.is_bystander => {
+            because(plain("lab-others-last", Meaning::Warning), findings)
+        }
+        Ending::Recovered { after } if whole_seconds(*after) > 0 => {
+            vec![timed("lab-recovered", *after, Meaning::Good)]
+        }
+        Ending::Recovered { .. } if !outcome.harms.is_empty() || account.doubt.is_some() => {
             Vec::new()
         }
-        Some(Ending::Recovered { after })
-            if after.as_secs() == 0 && account.earlier().is_some() =>
-        {
+        Ending::Recovered { .. } if account.earlier.is_some() => {
             vec![plain("lab-no-further-harm", Meaning::Text)]
         }
-        Some(Ending::Recovered { after }) if after.as_secs() == 0 => {
-            vec![plain("lab-unharmed", Meaning::Good)]
-        }
-        Some(Ending::Recovered { after }) => vec![timed("lab-recovered", *after, Meaning::Good)],
-        Some(Ending::Lasts { findings }) => [plain("lab-lasts", Meaning::Bad)]
-            .into_iter()
-            .chain(findings.iter().map(reason))
-            .collect(),
-        Some(Ending::Open { wait }) => {
-            vec![timed("lab-open", outcome.watched, Meaning::Bad), reason(wait)]
+        Ending::Recovered { .. } => vec![plain("lab-unharmed", Meaning::Good)],
+        Ending::Lasts { findings } => because(plain("lab-lasts", Meaning::Bad), findings),
+        Ending::Open { findings } => {
+            because(timed("lab-open", outcome.watched, Meaning::Bad), findings)
         }
     };
 
-    let images = Vec::from_iter(account.stand_ins()).join(", ");
+    let images = account.stand_ins.join(", ");
     if !images.is_empty() {
         sentences.push(Sentence::new(
             locale.sentence("lab-stand-in", &[("images", &images)]),

@@ -1,25 +1,30 @@
 //! An entry of an experiment in words: its title, its account at the times of the file, and its row
 //! in the closing table.
 
-use podlab_engine::SimDuration;
-use podlab_lab::{Account, Figure, Item, Programme, Unmeasured, Verdict};
+use podlab_lab::{Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict};
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
+use super::harms;
 use super::report::{Moment, Report, Sentence, earlier};
-use super::words::{self, count, time};
+use super::words::{self, time, whole_seconds};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
+
+/// The section of an entry has all its harms.
+const PHRASES_MAX: usize = 3;
 
 /// What an entry has cost, in a few words for each column.
 pub struct Summary {
     /// The name of the failure or fault, or the first words of the command.
     pub name: String,
     pub target: String,
-    pub requests_lost: String,
-    pub recovery: String,
-    /// Empty without expectations.
-    pub expected: Sentence,
+    /// It answers the failure's own question, such as for how long a Pod was Pending.
+    pub result: String,
+    /// `None` where they were not measured.
+    pub requests_lost: Option<u64>,
+    /// `None` without expectations.
+    pub is_met: Option<bool>,
 }
 
 /// When the file has it.
@@ -49,17 +54,7 @@ pub fn title(locale: &Locale, programme: &Programme, item: &Item) -> String {
 pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
     let mut report = match (item.account(), item.error()) {
         (Some(account), _) => {
-            let mut report = Report::new(locale, item.plan(), account);
-            let began = account.began_at().since(programme.started_at).as_secs();
-            for moment in &mut report.moments {
-                moment.after += SimDuration::from_secs(began);
-            }
-
-            if programme.is_overtaken(item) {
-                let remarks =
-                    report.earlier.into_iter().chain([locale.text("experiment-overtaken")]);
-                report.earlier = Some(Vec::from_iter(remarks).join(" "));
-            }
+            let mut report = Report::on_clock(locale, item.plan(), account, programme.started_at);
 
             // Otherwise it would seem to be late for no reason.
             if item.plan().is_some_and(|plan| !plan.failure.prepare.is_empty()) {
@@ -115,6 +110,11 @@ fn reason_id(reason: Unmeasured) -> &'static str {
     match reason {
         Unmeasured::Unfinished => "experiment-why-unfinished",
         Unmeasured::CommandFailed => "experiment-why-command-failed",
+        Unmeasured::NothingMatched => "experiment-why-nothing-matched",
+        Unmeasured::Blocked => "experiment-why-blocked",
+        Unmeasured::NeverReady => "experiment-why-never-ready",
+        Unmeasured::NeverComplete => "experiment-why-never-complete",
+        Unmeasured::StillRuns => "experiment-why-still-runs",
         Unmeasured::NoVisitors => "experiment-why-no-visitors",
         Unmeasured::Unreached => "experiment-why-unreached",
         Unmeasured::NoWorkload => "experiment-why-no-workload",
@@ -136,77 +136,99 @@ impl Summary {
                 (Vec::from_iter(words.take(2)).join(" "), None)
             }
         };
-        let hit = item.plan().and_then(|it| it.target.as_ref()).or(item
-            .account()
-            .and_then(|it| it.focus().filter(|_| matches!(item.cue.deed, Deed::Change(_)))));
+        let hit = match item.cue.deed {
+            Deed::Change(_) => item.account().and_then(|it| it.focus.as_ref()),
+            _ => item.plan().and_then(|it| it.target.as_ref()),
+        };
+        let target = hit.map(|key| key.name.to_string()).or(written_target).unwrap_or_default();
 
-        Self {
-            name,
-            target: hit.map(|key| key.name.to_string()).or(written_target).unwrap_or_default(),
-            requests_lost: requests_lost(locale, item),
-            recovery: recovery(locale, item),
-            expected: expected(locale, &item.verdicts()),
-        }
+        let result = match item.account() {
+            Some(account) => result(locale, item, account, &target),
+            None if item.error().is_some() => locale.text("experiment-impossible"),
+            None if item.has_begun() => locale.text("experiment-unfinished"),
+            None => locale.text("experiment-not-begun"),
+        };
+        let requests_lost = item.account().and_then(|it| it.outcome.requests_lost.value().ok());
+        let is_met = item.verdicts().iter().map(Verdict::is_met).reduce(|all, own| all && own);
+        Self { name, target, result, requests_lost, is_met }
     }
 }
 
-/// Whether the count of its lost requests says something.
-pub(super) fn has_measured_requests(item: &Item) -> bool {
-    item.account().is_some_and(|account| {
-        let outcome = account.outcome();
-        let is_hidden = outcome.requests_lost == 0 && outcome.anyway.requests_lost > 0;
-        outcome.has_measured_requests && !is_hidden
-    })
-}
-
-fn requests_lost(locale: &Locale, item: &Item) -> String {
-    let Some(outcome) = item.account().map(Account::outcome) else { return String::new() };
-    if !has_measured_requests(item) {
-        locale.text("experiment-not-measured")
-    } else if outcome.is_losing {
-        locale.sentence("experiment-so-far", &[("lost", &count(outcome.requests_lost))])
-    } else {
-        count(outcome.requests_lost)
+fn result(locale: &Locale, item: &Item, account: &Account, target: &str) -> String {
+    let outcome = &account.outcome;
+    let timed = |id, span| locale.sentence(id, &[("time", &time(locale, span))]);
+    let mut notable = Vec::from_iter(harms::notable(outcome));
+    if notable.len() > 1 && item.plan().is_some() && account.doubt != Some(Unmeasured::Blocked) {
+        // The check of a failure only confirms its harm.
+        notable.retain(|harm| harm.kind != HarmKind::CommandFailed);
     }
-}
 
-fn recovery(locale: &Locale, item: &Item) -> String {
-    let outcome = match item.account() {
-        Some(account) if item.is_over() => account.outcome(),
-        _ if item.error().is_some() => return locale.text("experiment-impossible"),
-        _ if item.has_begun() => return locale.text("experiment-unfinished"),
-        _ => return locale.text("experiment-not-begun"),
-    };
-
-    let recovery = match (outcome.recovered_after, item.repaired_after()) {
-        (None, _) if outcome.is_open => locale.text("experiment-unfinished"),
-        (None, _) => locale.text("lab-never"),
-        (Some(after), Some(repair)) if after.as_secs() + 1 >= repair.as_secs().max(2) => {
-            locale.sentence("experiment-by-repair", &[("time", &time(locale, after))])
-        }
-        (Some(after), _) => time(locale, after),
-    };
-
-    // The Pods may be well although the data is gone, or nothing can be written.
-    if outcome.has_lost_data {
-        locale.sentence("experiment-data-lost", &[("time", &recovery)])
-    } else if outcome.has_check_failed
-        && outcome.recovered_after.is_some_and(|it| it.as_secs() == 0)
+    let mut phrases = Vec::new();
+    if account.doubt == Some(Unmeasured::NothingMatched) {
+        phrases.push(locale.text("brief-nothing-matched"));
+    }
+    if item.plan().is_some_and(|it| it.failure.cost == failure::Cost::Data)
+        && item.is_over()
+        && !outcome.has(&HarmKind::DataLost)
     {
-        locale.text("experiment-only-check-failed")
-    } else if outcome.has_check_failed {
-        locale.sentence("experiment-check-failed", &[("time", &recovery)])
-    } else {
-        recovery
+        phrases.push(locale.text("brief-data-kept"));
     }
+    // The stop is the news unless something worse than a gap has come of it.
+    let is_of_stop =
+        |harm: &&Harm| matches!(harm.kind, HarmKind::NoReadyPod { .. } | HarmKind::FailedStop);
+    if let Some(stop) = outcome.stop
+        && item.repaired_after().is_none()
+        && notable.iter().all(is_of_stop)
+    {
+        let id = if whole_seconds(stop.took) == 0 { "brief-exit-at-once" } else { "brief-exit" };
+        phrases.push(
+            locale
+                .with(id, &[("code", stop.code.into()), ("time", time(locale, stop.took).into())]),
+        );
+    }
+
+    // An object is named unless it is the target, or was named in the phrase before.
+    let mut named = target;
+    for harm in notable.iter().take(PHRASES_MAX) {
+        let text = phrase(locale, harm, account);
+        phrases.push(match &harm.object {
+            Some(key) if *key.name != *named => format!("{}: {text}", key.name),
+            _ => text,
+        });
+        named = harm.object.as_ref().map_or(named, |key| &key.name);
+    }
+
+    let is_told = |seconds: u64| {
+        notable.iter().any(|it| {
+            it.kind.seconds().is_some_and(|own| own + 2 >= seconds) || it.kind == HarmKind::DataLost
+        })
+    };
+    match outcome.recovered_after {
+        _ if account.is_bystander && item.is_over() => phrases.push(locale.text("brief-bystander")),
+        None if item.is_over() => phrases.push(locale.text("brief-lasts")),
+        None => phrases.push(locale.text("experiment-unfinished")),
+        Some(after) if whole_seconds(after) > 0 && !is_told(whole_seconds(after)) => {
+            phrases.push(timed("brief-recovered", after))
+        }
+        Some(_) if phrases.is_empty() && outcome.harms.is_empty() => {
+            phrases.push(locale.text("lab-no-harm"))
+        }
+        Some(_) => {}
+    }
+    phrases.join(&locale.text("picture-read-separator"))
 }
 
-/// The expectations that are missed, or else those that are met.
-fn expected(locale: &Locale, verdicts: &[Verdict]) -> Sentence {
-    let is_met = verdicts.iter().all(Verdict::is_met);
-    let shown = verdicts.iter().filter(|it| it.is_met() == is_met);
-    let text = Vec::from_iter(shown.map(|it| expectation(locale, it))).join(", ");
-    Sentence::new(text, if is_met { Meaning::Good } else { Meaning::Bad })
+/// With what a Pending Pod lacks.
+fn phrase(locale: &Locale, harm: &Harm, account: &Account) -> String {
+    let mut text = harms::phrase(locale, harm);
+    if matches!(&harm.kind, HarmKind::Stuck { status, .. } if **status == *"Pending") {
+        let lacking = account.lines.iter().find_map(|line| {
+            let Fact::Unschedulable { message } = &line.fact else { return None };
+            message[message.find("Insufficient")?..].trim_end_matches('.').split(',').next()
+        });
+        text.extend(lacking.map(|reason| format!(" ({reason})")));
+    }
+    text
 }
 
 /// How many failures could not happen, or else how many expectations are met. `None` if there is

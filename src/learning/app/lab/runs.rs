@@ -56,7 +56,7 @@ pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart>
 pub(super) fn last_result(locale: &Locale, follower: &Follower, failure: &str) -> Option<String> {
     let RunTable { cost, rows } = follower.runs().table(failure)?;
     let last = rows.last()?;
-    Some(match last.outcome.requests_lost {
+    Some(match last.outcome.requests_lost.own {
         _ if last.is_harmless => locale.text("lab-no-harm"),
         0 if last.outcome.recovered_after.is_none() => locale.text("lab-needed-repair"),
         0 => figure(locale, cost, last),

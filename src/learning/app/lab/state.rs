@@ -6,7 +6,7 @@ use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
 use podlab_cluster::workstation::HOME;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Account, Follower, LabError, Programme, Trouble, variant};
+use podlab_lab::{Account, Follower, LabError, LiveProgramme, Programme, Trouble, variant};
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Script, Starter};
 use podlab_scenario::own_files::{SaveError, to_save};
@@ -32,7 +32,7 @@ pub struct Lab {
     /// The protection whose change is shown.
     pub protection: Option<Dial>,
     /// Only in an experiment, where it takes the place of the story.
-    pub programme: Option<Programme>,
+    programme: Option<LiveProgramme>,
     /// The entry of the programme whose account is shown; the latest when `None`.
     pub chosen_entry: Option<usize>,
     /// Whether the account of a failure that the learner has caused covers the programme.
@@ -104,9 +104,14 @@ impl Lab {
     pub fn follow(&mut self, session: &Session) {
         self.follower.follow(session);
         if is_stepless(session.scenario()) {
-            let new = || Programme::of(session.present_lesson());
+            let new = || LiveProgramme::of(session);
             self.programme.get_or_insert_with(new).follow(session);
         }
+    }
+
+    #[must_use]
+    pub fn programme(&self) -> Option<&Programme> {
+        self.programme.as_ref().map(|live| &live.programme)
     }
 
     #[must_use]
@@ -242,11 +247,10 @@ impl Lab {
             LabCommand::Skip => {
                 session.look_at_present();
                 self.chosen_entry = None;
-                self.skip =
-                    Some(match self.programme.as_ref().filter(|_| !self.shows_own_failure) {
-                        Some(programme) => Skip::InProgramme(programme.length()),
-                        None => Skip::ToNews(self.follower.account().map_or(0, Account::length)),
-                    });
+                self.skip = Some(match self.programme().filter(|_| !self.shows_own_failure) {
+                    Some(programme) => Skip::InProgramme(programme.length()),
+                    None => Skip::ToNews(self.follower.account().map_or(0, Account::length)),
+                });
             }
             LabCommand::ShowProtection(index) => {
                 // The refusal of an earlier change would otherwise go on covering the chart.
@@ -415,7 +419,7 @@ impl Lab {
                 self.go_on_repairing(session);
             }
 
-            let (account, programme) = (self.follower.account(), self.programme.as_ref());
+            let (account, programme) = (self.follower.account(), self.programme());
             let end_of_moment = Some(Skip::Until(session.present() + SimDuration::from_secs(1)));
             self.skip = match self.skip {
                 _ if session.is_in_the_past() => None,
@@ -436,7 +440,7 @@ impl Lab {
             let interval = match self.skip {
                 None => None,
                 Some(Skip::Preparation | Skip::ToNews(_)) => self.follower.interval(),
-                Some(Skip::Until(_)) if programme.is_none() => self.follower.interval(),
+                Some(Skip::Until(_)) if self.programme.is_none() => self.follower.interval(),
                 Some(_) => self.follower.interval().or(Some(SKIP_STEP)),
             };
             let Some(interval) = interval else { return self.skip = None };
@@ -460,7 +464,7 @@ impl Lab {
 }
 
 pub(super) fn is_of_interest(trouble: &Trouble, session: &Session) -> bool {
-    let is_disturbance = trouble.watch.account().is_some_and(Account::is_disturbance);
+    let is_disturbance = trouble.watch.account().is_some_and(|it| it.is_disturbance);
     // The programme of an experiment tells of its own failures.
     let is_free = session.lesson().is_sandbox() && !is_stepless(session.scenario());
     trouble.is_learners || is_free && is_disturbance

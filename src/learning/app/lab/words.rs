@@ -1,8 +1,10 @@
 //! The small words of the lab: times, counts, groups and needs.
 
+use podlab_cluster::ComponentName;
 use podlab_engine::SimDuration;
+use podlab_lab::recording::{Machine, Subject, Who};
 pub use podlab_lab::whole_seconds;
-use podlab_model::ObjectKey;
+use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Failure, Group, Need};
 
 use crate::locale::{Locale, LocaleExt};
@@ -49,6 +51,50 @@ pub fn target(key: &ObjectKey) -> String {
         "" | "default" => key.to_string(),
         namespace => format!("{namespace}/{key}"),
     }
+}
+
+/// The name of a lane, and the subject of a line. That of the timeline is empty.
+#[must_use]
+pub fn who(locale: &Locale, who: &Who) -> String {
+    let placed = |key: &ObjectKey, name: String| match &*key.namespace {
+        "default" | "kube-system" => name,
+        namespace => format!("{namespace}/{name}"),
+    };
+    match who {
+        Who::Pod { key, workload } => pod(&key.name, workload),
+        Who::Pods { count, workload } => locale
+            .with("lab-who-pods", &[("count", (*count).into()), ("name", (*workload.name).into())]),
+        Who::Nodes(count) => locale.with("lab-who-nodes", &[("count", (*count).into())]),
+        Who::Client(Some(name)) => locale.sentence("lab-who-client", &[("name", name)]),
+        Who::Client(None) | Who::Other(Subject::Client(_)) => locale.text("lab-who-requests"),
+        Who::Other(Subject::Timeline) => String::new(),
+        Who::Other(Subject::Node(name)) => name.to_string(),
+        Who::Other(Subject::Api) => "API server".to_owned(),
+        Who::Other(Subject::Leader(ComponentName::Etcd)) => "etcd".to_owned(),
+        Who::Other(Subject::Leader(component)) => {
+            component.as_str().trim_start_matches("kube-").replace('-', " ")
+        }
+        Who::Other(Subject::Claim(key)) => placed(key, format!("pvc/{}", key.name)),
+        Who::Other(Subject::Quota(key)) => placed(key, format!("quota/{}", key.name)),
+        Who::Other(Subject::Pod(key) | Subject::Workload(key) | Subject::Service(key)) => {
+            placed(key, key.to_string())
+        }
+    }
+}
+
+/// `web-78q8t`, without the hash of its ReplicaSet.
+fn pod(name: &str, workload: &ObjectKey) -> String {
+    match name.rsplit_once('-') {
+        Some((_, suffix)) if workload.kind == Kind::Deployment => {
+            format!("{}-{suffix}", workload.name)
+        }
+        _ => name.to_owned(),
+    }
+}
+
+#[must_use]
+pub fn machine(locale: &Locale, machine: Machine) -> String {
+    locale.sentence("lane-machine", &[("state", machine.name())])
 }
 
 /// "This failure needs …"

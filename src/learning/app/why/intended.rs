@@ -49,7 +49,7 @@ impl<'a> Intended<'a> {
 
     /// The workload that has come to harm of late.
     pub(super) fn harmed(self, cluster: &Cluster) -> Option<Subject> {
-        let workload = self.account?.focus().filter(|it| cluster.object(it).is_some())?;
+        let workload = self.account?.focus.as_ref().filter(|it| cluster.object(it).is_some())?;
         let subject = Subject::Object(workload.clone());
         Harm::of(self.account?, cluster, &subject).map(|_| subject)
     }

@@ -1,210 +1,176 @@
-//! Decides when an account is over, and how it has ended.
+//! Decides whether an act is over, and how it has ended.
 //!
 //! Silence proves nothing in Kubernetes: after a node has died, nothing happens for five minutes. So
 //! an account waits for every timer that it knows to be running, and then asks *why* whether what is
 //! still unwell is on its way.
 
-use podlab_cluster::{Cluster, ComponentName};
-use podlab_engine::{SimDuration, SimTime, SortedSet};
-use podlab_explain::diagnosis::{Diagnosis, Health, Message, Subject, diagnose, stand_in_images};
-use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Plan, workload_of};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_explain::diagnosis::Message;
 
-use super::chronicle::Chronicle;
-use super::control::Control;
-use super::fact::Fact;
-use super::secrets::Secrets;
-use super::sources::{Sources, in_order_of_cause};
-use super::visitors::Visitors;
+use super::blame::Spell;
+use super::share::Share;
+use crate::recorder::Finding;
+use crate::recording::{Ailment, Fact, LaneId, Period};
 
 /// All has to be well for this long, unless the failure says otherwise.
-const CALM: SimDuration = SimDuration::from_secs(10);
-/// The same once a container has been restarted, which may well happen again. A liveness probe with
-/// the default settings takes 30 s to fail.
-const CALM_AFTER_RESTART: SimDuration = SimDuration::from_secs(45);
-/// A failure is called lasting no sooner than this, and only if nothing is being waited for.
-const PATIENCE: SimDuration = SimDuration::from_secs(120);
+pub(crate) const CALM: SimDuration = SimDuration::from_secs(10);
+/// The same once a container has crashed, which may well happen again. A liveness probe with the
+/// default settings takes 30 s to fail.
+const CALM_AFTER_CRASH: SimDuration = SimDuration::from_secs(45);
+/// A run goes on for this long after the last act, and nothing is called lasting any sooner.
+pub(crate) const PATIENCE: SimDuration = SimDuration::from_secs(120);
 const SILENCE: SimDuration = SimDuration::from_secs(45);
 /// What *why* calls on its way gets this long after the last news. Source: the default of a
 /// Deployment's `progressDeadlineSeconds`.
 const PROGRESS_MAX: SimDuration = SimDuration::from_secs(600);
+/// A command that never ends, such as a loop, is not waited for any longer.
+pub(crate) const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(15 * 60);
 /// No wait is sat through for longer.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(2 * 3_600);
-const DIAGNOSIS_INTERVAL: SimDuration = SimDuration::from_secs(10);
+const RESTART_TIME: SimDuration = SimDuration::from_secs(5);
+/// After so many crashes, neither the next stop nor the next start is waited for.
+const LOOP_CRASHES: usize = 3;
 
-#[derive(Clone, Debug)]
-pub(super) enum State {
-    Waiting(Fact),
-    Ended(Ending),
-}
-
-/// How an account has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ending {
     /// All has been well since this long after the failure.
     Recovered { after: SimDuration },
     /// Nothing is under way that would mend it. With what *why* says, from symptom to cause.
     Lasts { findings: Vec<Message> },
-    /// Kubernetes still waits, for longer than podlab does.
-    Open { wait: Message },
+    /// The recording has ended first. With what is being waited for.
+    Open { findings: Vec<Message> },
 }
 
-#[derive(Clone)]
-pub(super) struct Judge {
-    pub(super) state: State,
-    /// `None` while an object or a component is unwell.
-    pub(super) well_since: Option<SimTime>,
-    /// The images of the focus for which a stand-in ran when *why* was last asked.
-    pub(super) stand_ins: SortedSet<String>,
-    /// For how long all has to be well.
-    calm: SimDuration,
-    /// A Service can be broken although it has endpoints, so *why* is asked about this one.
-    service: Option<ObjectKey>,
-    diagnosed_at: SimTime,
+pub(super) struct Course {
+    /// Or else what is being waited for.
+    pub(super) ending: Result<Ending, Fact>,
+    pub(super) period: Period,
+    pub(super) lull: SimDuration,
 }
 
-/// What an account knows at one observation.
-pub(super) struct Evidence<'a> {
-    pub(super) cluster: &'a Cluster,
-    pub(super) chronicle: &'a Chronicle,
-    pub(super) sources: &'a Sources,
-    pub(super) visitors: &'a Visitors,
-    pub(super) control: Option<&'a Control>,
-    pub(super) secrets: &'a Secrets,
-    pub(super) is_script_running: bool,
+/// What is known beyond the recording.
+pub(crate) struct Inquiry<'a> {
+    pub(crate) why: &'a mut dyn FnMut(LaneId) -> Option<Finding>,
+    /// Whether nothing more will be recorded, so that there is no point in waiting.
+    pub(crate) is_final: bool,
 }
 
-impl Judge {
-    pub(super) fn new(at: SimTime, plan: Option<&Plan>) -> Self {
+impl Course {
+    /// `spells` are those that have to end, and `news_at` is the time of the last line that repeats
+    /// no other.
+    pub(super) fn of(
+        share: &Share<'_>,
+        spells: &[Spell],
+        news_at: SimTime,
+        inquiry: &mut Inquiry<'_>,
+    ) -> Self {
+        let (act, now) = (share.act, share.recording.until);
+        let well_since = spells.iter().map(|it| it.period.to).fold(act.at, SimTime::max);
+        let is_well = well_since != SimTime::MAX;
+        let (lull, silence) = (longest_lull(act.at, spells), now.since(news_at));
+
+        let crashes = Vec::from_iter(
+            share.lines.iter().filter(|it| it.fact.is_crash() && it.at >= act.last_at()),
+        );
+        let may_crash_again =
+            crashes.iter().any(|it| share.recording[it.lane].last().state.pod().is_some());
+        let is_looping = may_crash_again && crashes.len() >= LOOP_CRASHES;
+        let timeouts = share
+            .recording
+            .clients
+            .iter()
+            .map(|client| client.patience + SimDuration::from_secs(2));
+        let mut calm = timeouts.fold(act.calm.max(CALM), SimDuration::max);
+        if may_crash_again {
+            calm = calm.max(CALM_AFTER_CRASH).max(lull + CALM);
+        }
+
+        let calm_at = if is_well { (well_since + calm).max(news_at + CALM) } else { SimTime::MAX };
+        let is_cut_in_calm = inquiry.is_final && is_well && !(may_crash_again && crashes.len() > 1);
+        let stuck_until = share.with(Ailment::Stuck).map(|it| it.period.to).max();
+        let has_just_restarted =
+            stuck_until.is_some_and(|end| end <= now && now < end + RESTART_TIME);
+        let is_overdue = now.since(act.at) >= PATIENCE && silence >= SILENCE;
+        let ending = match known_wait(share, is_well, is_looping, inquiry.is_final) {
+            Some(wait) if inquiry.is_final || silence >= WAIT_MAX && !act.awaits_repair => {
+                Ok(Ending::Open { findings: vec![wait.into()] })
+            }
+            Some(wait) => Err(wait),
+            None if now >= calm_at || is_cut_in_calm => {
+                let end = spells.iter().map(|it| share.end_of(it)).fold(act.at, SimTime::max);
+                Ok(Ending::Recovered { after: end.since(act.at) })
+            }
+            None if is_well && silence < PROGRESS_MAX + calm && !inquiry.is_final => {
+                Err(Fact::WaitsForMore {})
+            }
+            None if !is_overdue && !inquiry.is_final => Err(Fact::WaitsForRecovery {}),
+            // Just after a restart, only the last losses are left of a crash loop.
+            None if has_just_restarted && silence < PROGRESS_MAX && !inquiry.is_final => {
+                Err(Fact::WaitsForRecovery {})
+            }
+            None => conclude(spells, is_overdue, is_looping, silence, inquiry),
+        };
+
+        let end =
+            if matches!(ending, Ok(Ending::Recovered { .. })) { calm_at } else { SimTime::MAX };
         Self {
-            state: State::Waiting(Fact::WaitsForCommands {}),
-            well_since: Some(at),
-            stand_ins: SortedSet::new(),
-            calm: plan.and_then(|plan| plan.failure.watch).map_or(CALM, |watch| watch.0),
-            service: plan.and_then(|it| it.target.clone()).filter(|it| it.kind == Kind::Service),
-            diagnosed_at: at,
+            ending,
+            period: Period { from: act.at, to: end }.within(share.recording.period()),
+            lull,
         }
     }
+}
 
-    /// Decides whether the account has ended, or what it waits for.
-    pub(super) fn decide(&mut self, seen: &Evidence<'_>) {
-        let now = seen.cluster.now();
-        let is_well =
-            seen.sources.objects.unwell().next().is_none() && seen.unwell_component().is_none();
-        self.well_since = is_well.then(|| self.well_since.unwrap_or(now));
-
-        let silence = now.since(seen.chronicle.last_news_at());
-        let served_since = seen.visitors.last_loss.unwrap_or(seen.chronicle.began_at);
-        let well_since =
-            self.well_since.filter(|_| !seen.visitors.are_losing).map(|it| it.max(served_since));
-
-        let wait = seen.known_wait(well_since.is_some());
-        let wait = wait.or(seen.is_script_running.then_some(Fact::WaitsForCommands {}));
-        let is_restarting = seen.chronicle.has_told(|it| *it == Fact::Restarted {});
-        let calm = if is_restarting { self.calm.max(CALM_AFTER_RESTART) } else { self.calm };
-        let calm_since = well_since.filter(|since| now.since(*since) >= calm && silence >= CALM);
-        let is_overdue = now.since(seen.chronicle.began_at) >= PATIENCE && silence >= SILENCE;
-
-        self.state = match (wait, calm_since, &self.state) {
-            // A container that is restarted over and over is well, or being stopped, now and then.
-            (_, None, State::Ended(Ending::Lasts { .. })) if is_overdue => return,
-            // It has recovered, and nothing has disturbed it since.
-            (None, Some(_), State::Ended(Ending::Recovered { .. })) => return,
-            // Kubernetes would wait for longer than anybody watches.
-            (Some(wait), ..) if silence >= WAIT_MAX => {
-                State::Ended(Ending::Open { wait: wait.into() })
-            }
-            // The end of a wait may change everything.
-            (Some(wait), ..) => State::Waiting(wait),
-            // All is well, but not yet for long enough to trust it.
-            (None, None, _) if well_since.is_some() && silence < PROGRESS_MAX => {
-                State::Waiting(Fact::WaitsForMore {})
-            }
-            // Something is unwell, and still gets its chance to recover.
-            (None, None, _) if !is_overdue => State::Waiting(Fact::WaitsForRecovery {}),
-            // Only *why* can decide now, and asking it at every observation would be slow.
-            _ if now.since(self.diagnosed_at) < DIAGNOSIS_INTERVAL => return,
-            _ => self.conclude(seen, calm_since, silence),
-        };
+/// A wait that ends by itself, and whose end may change everything.
+fn known_wait(share: &Share<'_>, is_well: bool, is_looping: bool, is_final: bool) -> Option<Fact> {
+    let matters = |wait: &&Fact| match wait {
+        Fact::WaitsForNode { .. } | Fact::WaitsForDisk {} => !is_well,
+        Fact::WaitsForExit { .. } => !is_looping,
+        _ => true,
+    };
+    if let Some(wait) = share.waits.iter().map(|line| &line.fact).find(matters) {
+        return Some(wait.clone());
     }
 
-    /// Asks *why* whether what is unwell is on its way.
-    fn conclude(
-        &mut self,
-        seen: &Evidence<'_>,
-        calm_since: Option<SimTime>,
-        silence: SimDuration,
-    ) -> State {
-        let cluster = seen.cluster;
-        self.diagnosed_at = cluster.now();
-        let own = seen
-            .sources
-            .objects
-            .pods()
-            .filter(|pod| Some(&workload_of(pod)) == seen.chronicle.focus.as_ref());
-        self.stand_ins = own.flat_map(|pod| stand_in_images(cluster, pod)).collect();
-
-        let component =
-            seen.unwell_component().map(|component| Subject::Component { component, node: None });
-        let objects = in_order_of_cause(seen.sources.objects.unwell().chain(&self.service));
-        let loads = cluster.loads().iter().filter(|_| seen.visitors.are_losing);
-        let loads = loads.map(|it| Subject::Load(it.spec.name.clone()));
-        let suspects = component.into_iter().chain(objects).chain(loads);
-
-        let unhealthy = suspects.map(|subject| (diagnose(cluster, &subject), subject));
-        let mut unhealthy = unhealthy.filter(|(it, _)| it.health != Health::Healthy).peekable();
-        let has_cause = unhealthy.peek().is_some();
-        let found = unhealthy.find(|(it, subject)| !seen.has_old_cause(subject, it)).map(|it| it.0);
-
-        State::Ended(match (found, calm_since) {
-            // A rollout or a pull may simply be slow.
-            (Some(found), _) if found.health == Health::Progressing && silence < PROGRESS_MAX => {
-                return State::Waiting(Fact::WaitsForRecovery {});
-            }
-            (Some(found), _) if found.health == Health::Progressing => {
-                Ending::Open { wait: seen.secrets.hide_in(found.cause().finding.clone()) }
-            }
-            (Some(found), _) => {
-                let mut findings = Vec::from(
-                    [found.symptom(), found.cause()]
-                        .map(|it| seen.secrets.hide_in(it.finding.clone())),
-                );
-                findings.dedup();
-                Ending::Lasts { findings }
-            }
-            (None, Some(since)) => Ending::Recovered {
-                after: SimDuration::from_secs(since.since(seen.chronicle.began_at).as_secs()),
-            },
-            // It is unwell for no reason of its own, so what was broken before holds it up.
-            (None, None) => Ending::Lasts {
-                findings: Vec::from_iter(has_cause.then(|| Fact::HeldUp {}.into())),
-            },
-        })
+    let act = share.act;
+    if act.done_at.is_none() && share.recording.until < act.at + COMMAND_TIME_MAX && !is_final {
+        Some(Fact::WaitsForCommands {})
+    } else if act.awaits_repair {
+        Some(Fact::WaitsForRepair {})
+    } else {
+        None
     }
 }
 
-impl Evidence<'_> {
-    /// The first component that does not do its work because of the failure.
-    fn unwell_component(&self) -> Option<ComponentName> {
-        let anyway = self.control.and_then(|it| it.sources.control_plane.unwell());
-        self.sources.control_plane.unwell().filter(|component| Some(*component) != anyway)
-    }
+/// Asks *why* whether what is unwell is on its way.
+fn conclude(
+    spells: &[Spell],
+    is_overdue: bool,
+    is_looping: bool,
+    silence: SimDuration,
+    inquiry: &mut Inquiry<'_>,
+) -> Result<Ending, Fact> {
+    let with = |ailment| spells.iter().filter(move |it| it.lasts() && it.ailment == ailment);
+    let found = Ailment::ALL.into_iter().flat_map(with).find_map(|spell| (inquiry.why)(spell.lane));
+    let is_progressing = !is_looping && found.as_ref().is_some_and(|it| it.is_progressing);
+    let findings = found.map_or_else(Vec::new, |it| it.messages);
 
-    /// A wait of Kubernetes that ends by itself, and that the failure has caused.
-    fn known_wait(&self, is_well: bool) -> Option<Fact> {
-        let focus = self.chronicle.focus.as_ref();
-        let anyway = self.control.map(|it| it.sources.waits(&it.twin.cluster, focus, is_well));
-        let is_own = |wait: &Fact| anyway.as_ref().is_none_or(|all| !all.contains(wait));
-
-        let mut waits = self.sources.waits(self.cluster, focus, is_well).into_iter();
-        self.sources.stops.wait().or_else(|| waits.find(is_own))
+    if is_progressing && silence < PROGRESS_MAX && !inquiry.is_final {
+        // A rollout or a pull may simply be slow.
+        Err(Fact::WaitsForRecovery {})
+    } else if is_progressing || !is_overdue {
+        Ok(Ending::Open { findings })
+    } else {
+        Ok(Ending::Lasts { findings })
     }
+}
 
-    /// Whether *why* gives the same reason in the control. A component is a suspect only if it works
-    /// there.
-    fn has_old_cause(&self, subject: &Subject, found: &Diagnosis) -> bool {
-        let control = self.control.filter(|_| !matches!(subject, Subject::Component { .. }));
-        let anyway = control.map(|it| diagnose(&it.twin.cluster, subject));
-        anyway.is_some_and(|it| it.cause().finding.id == found.cause().finding.id)
+/// The longest time without any spell before the last one.
+fn longest_lull(from: SimTime, spells: &[Spell]) -> SimDuration {
+    let (mut lull, mut well_since) = (SimDuration::ZERO, from);
+    for spell in spells {
+        lull = lull.max(spell.period.from.since(well_since));
+        well_since = well_since.max(spell.period.to);
     }
+    lull
 }

@@ -8,7 +8,7 @@ use podlab_scenario::Scenario;
 use podlab_scenario::format::ScenarioSpec;
 use serde_json::Value;
 
-use crate::account::{is_rolled_out, trouble_in};
+use crate::recorder::{is_rolled_out, trouble_in};
 
 /// For so long the visitors have to have been served.
 const CALM: SimDuration = SimDuration::from_secs(5);

@@ -9,7 +9,7 @@ use podlab_engine::Sort;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{Cost, Plan, Protection};
 
-use crate::account::{Outcome, whole_seconds};
+use crate::account::{HarmKind, Outcome, whole_seconds};
 use series::Conditions;
 pub use series::Series;
 
@@ -75,7 +75,7 @@ impl Comparison {
         baseline: Outcome,
     ) -> Self {
         let conditions =
-            Arc::new(Conditions::new(scenario, before.clone(), plan, baseline.watched));
+            Arc::new(Conditions::new(scenario, before.clone(), plan, baseline.clone()));
         let alternatives =
             Vec::from_iter(conditions.plan.failure.protections.iter().map(|it| Alternative {
                 protection: it.clone(),
@@ -99,7 +99,7 @@ impl Comparison {
     /// Whether the failure has done no harm so far, and the copies have yet to confirm that.
     #[must_use]
     pub fn may_be_needless(&self) -> bool {
-        !self.is_complete() && is_harmless(&[self.baseline])
+        !self.is_complete() && self.baseline.is_harmless()
     }
 
     #[must_use]
@@ -118,7 +118,8 @@ impl Comparison {
     /// Whether the copies, in which no image has to be pulled, do clearly better than the account.
     #[must_use]
     pub fn is_faster_than_account(&self) -> bool {
-        self.conditions.has_cached_images && self.effect_on_size(&[self.baseline]) == Effect::Worse
+        self.conditions.has_cached_images
+            && self.effect_on_size(std::slice::from_ref(&self.baseline)) == Effect::Worse
     }
 
     /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
@@ -150,7 +151,7 @@ impl Comparison {
     pub fn typical(&self, outcomes: &[Outcome]) -> Outcome {
         let (cost, mut sorted) = (self.cost(), outcomes.to_vec());
         sorted.stable_sort_by_key(|it| size(cost, &self.baseline, it));
-        sorted[sorted.len() / 2]
+        sorted.swap_remove(outcomes.len() / 2)
     }
 
     /// By the size of the cost alone. Three runs do not show the whole range, so it takes a gap of a
@@ -163,7 +164,7 @@ impl Comparison {
             // An overload may spare the visitors at one instant, and that does not make it harmless.
             let is_clear = self.cost() == Cost::Requests
                 && most == 0
-                && self.typical(other).requests_lost >= CLEAR_LOSS;
+                && self.typical(other).requests_lost.own >= CLEAR_LOSS;
             is_clear || most + least / 10 + u64::from(is_time) < least
         };
         Effect::of(is_below(outcomes, self.reference()), is_below(self.reference(), outcomes))
@@ -187,7 +188,12 @@ impl Comparison {
         };
         let only_if_worse = |effect| if effect == Effect::Worse { effect } else { Effect::Same };
 
-        let in_order = [on(|it| it.has_check_failed), only_if_worse(on(lasts)), on_size, on(lasts)];
+        let in_order = [
+            on(|it| it.has(&HarmKind::CommandFailed)),
+            only_if_worse(on(lasts)),
+            on_size,
+            on(lasts),
+        ];
         in_order.into_iter().find(|it| *it != Effect::Same).unwrap_or(Effect::Same)
     }
 
@@ -197,7 +203,7 @@ impl Comparison {
         let tried = self.alternatives.iter().filter_map(|it| Some((it, it.series.outcomes()?)));
         let better = tried.filter(|(_, outcomes)| self.effect(outcomes) == Effect::Better);
         let best = better.min_by_key(|(it, outcomes)| {
-            let lost = outcomes.iter().map(|it| it.requests_lost).max();
+            let lost = outcomes.iter().map(|it| it.requests_lost.own).max();
             (it.protection.after.is_some(), !is_harmless(outcomes), self.range(outcomes).most, lost)
         });
         best.map(|(alternative, _)| alternative)
@@ -219,12 +225,17 @@ impl Comparison {
     /// `None` until it is complete.
     #[must_use]
     pub fn conclusion(&self) -> Option<Conclusion<'_>> {
+        if !self.is_complete() {
+            return None;
+        }
+        if is_harmless(self.reference()) && self.baseline.is_harmless() {
+            return Some(Conclusion::Harmless);
+        }
+        if self.rows().flatten().all(|it| it.has(&HarmKind::DataLost)) {
+            return Some(Conclusion::LosesData);
+        }
+
         Some(match self.best() {
-            _ if !self.is_complete() => return None,
-            _ if is_harmless(self.reference()) && is_harmless(&[self.baseline]) => {
-                Conclusion::Harmless
-            }
-            _ if self.rows().flatten().all(|it| it.has_lost_data) => Conclusion::LosesData,
             Some(it) if it.protection.after.is_some() => Conclusion::OnlyCures(&it.protection),
             Some(it) if it.series.outcomes().is_some_and(is_harmless) => {
                 Conclusion::Prevents(&it.protection)
@@ -254,11 +265,13 @@ pub(crate) fn cost_to_compare<'o>(
     reference: &[Outcome],
     mut all: impl Iterator<Item = &'o Outcome>,
 ) -> Cost {
-    let has_losses = all.any(|it| it.requests_lost > 0);
+    let has_losses = all.any(|it| it.requests_lost.own > 0);
     match wanted {
-        Cost::Requests if reference.iter().all(|it| it.has_check_failed) => Cost::Check,
+        Cost::Requests if reference.iter().all(|it| it.has(&HarmKind::CommandFailed)) => {
+            Cost::Check
+        }
         Cost::Requests if has_losses => Cost::Requests,
-        Cost::Requests if reference.iter().any(|it| it.outage.as_secs() > 0) => Cost::Outage,
+        Cost::Requests if reference.iter().any(|it| it.seconds_without_target > 0) => Cost::Outage,
         Cost::Requests => Cost::Recovery,
         cost => cost,
     }
@@ -267,17 +280,17 @@ pub(crate) fn cost_to_compare<'o>(
 /// In requests or in seconds. `baseline` is the first run of the same failure.
 pub(crate) fn size(cost: Cost, baseline: &Outcome, outcome: &Outcome) -> u64 {
     let size = match cost {
-        Cost::Requests => outcome.requests_lost,
-        Cost::Outage => whole_seconds(outcome.outage),
-        Cost::Api => whole_seconds(outcome.read_only),
+        Cost::Requests => outcome.requests_lost.own,
+        Cost::Outage => outcome.seconds_without_target,
+        Cost::Api => outcome.seconds_without_changes.own,
         Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
         Cost::Stopping => return outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
-        Cost::Data | Cost::Check => return outcome.has_check_failed.into(),
+        Cost::Data | Cost::Check => return outcome.has(&HarmKind::CommandFailed).into(),
     };
 
     // The cost of a failure that lasts depends on how long one looks, so that is made the same.
     let [span, watched] = [baseline, outcome].map(|it| whole_seconds(it.watched));
-    let grows = outcome.is_losing || cost != Cost::Requests && size + 1 >= watched;
+    let grows = outcome.requests_lost.still_grows || cost != Cost::Requests && size + 1 >= watched;
     if lasts(baseline) && lasts(outcome) && grows && watched > span {
         size * span / watched
     } else {
@@ -293,17 +306,6 @@ fn was_killed(outcome: &Outcome) -> bool {
     outcome.stop.is_some_and(|stop| stop.was_killed)
 }
 
-pub(crate) fn is_harmless(outcomes: &[Outcome]) -> bool {
-    // A Pod that is being stopped is not ready, but where visitors are counted, they are the judges.
-    let was_down = |it: &Outcome| whole_seconds(it.outage) > 0 && !it.has_measured_requests;
-    !outcomes.iter().any(|it| {
-        it.requests_lost > 0
-            || whole_seconds(it.read_only) > 0
-            || it.has_check_failed
-            || it.has_lost_data
-            || it.has_failed_stop
-            || was_down(it)
-            || lasts(it)
-            || was_killed(it)
-    })
+fn is_harmless(outcomes: &[Outcome]) -> bool {
+    outcomes.iter().all(Outcome::is_harmless)
 }

@@ -8,8 +8,9 @@ use podlab_engine::SimDuration;
 use podlab_scenario::failure::{Change, Plan, Protection, Script};
 use podlab_scenario::{Run, Scenario};
 
-use crate::account::{Outcome, is_rolled_out};
+use crate::account::Outcome;
 use crate::production::with_visitors;
+use crate::recorder::is_rolled_out;
 use crate::rehearsal::{LabError, Rehearsal};
 use crate::variant::with_masters;
 
@@ -22,8 +23,8 @@ pub(super) struct Conditions {
     scenario: Arc<Scenario>,
     before: Cluster,
     pub(super) plan: Arc<Plan>,
-    /// For how long a failure that lasts is watched.
-    span: SimDuration,
+    /// The first run, which says for how long the others are watched.
+    baseline: Outcome,
     /// If one row has to replace the Pods, all do.
     replaces_pods: bool,
     /// Whether some nodes have been given the images of the workload.
@@ -46,7 +47,7 @@ impl Conditions {
         scenario: Arc<Scenario>,
         mut before: Cluster,
         plan: Arc<Plan>,
-        span: SimDuration,
+        baseline: Outcome,
     ) -> Self {
         let protections = plan.failure.protections.iter().filter(|it| it.after.is_none());
         let replaces_pods = protections.flat_map(|it| &it.run).any(Change::is_to_template);
@@ -57,11 +58,11 @@ impl Conditions {
         for image in plan.site.images().filter(|_| replaces_pods) {
             has_cached_images |= cache_image(&mut before, image);
         }
-        Self { scenario, before, plan, span, replaces_pods, has_cached_images }
+        Self { scenario, before, plan, baseline, replaces_pods, has_cached_images }
     }
 
     fn prepare(&self, protection: Option<&Protection>) -> Result<Rehearsal, LabError> {
-        let Self { before, plan, span, .. } = self;
+        let Self { before, plan, baseline, .. } = self;
         let own = protection.filter(|it| it.after.is_none());
         let changes = [&plan.failure.prepare[..], own.map_or(&[], |it| &it.run)].concat();
 
@@ -76,7 +77,7 @@ impl Conditions {
                 || run.cluster().clone(),
                 |path| with_visitors(run.cluster(), &plan.site, Some(path)),
             );
-            return Ok(Rehearsal::preparing(&cluster, &plan, Some(script), *span));
+            return Ok(Rehearsal::preparing(&cluster, &plan, Some(script), baseline));
         }
 
         // It would wait for its rollout in vain, and the wait would be the earlier failure's.
@@ -88,7 +89,7 @@ impl Conditions {
             None if self.replaces_pods => Some(Script::to_roll_out(plan, &changes)),
             _ => (!changes.is_empty()).then(|| Script::to_protect(plan, &changes)),
         };
-        Ok(Rehearsal::preparing(before, plan, script, *span))
+        Ok(Rehearsal::preparing(before, plan, script, baseline))
     }
 }
 
@@ -139,7 +140,7 @@ impl Series {
         let delay = DELAYS[self.outcomes.len()];
         let running = self.running.get_or_insert_with(|| prepared.striking(delay, cure).into());
         if let Some(account) = running.advance(steps)? {
-            self.outcomes.push(account.outcome());
+            self.outcomes.push(account.outcome);
             self.running = None;
         }
         Ok(())

@@ -21,8 +21,10 @@ use podlab_scenario::failure::{self, Plan, Purpose, Repeat, Script, Target};
 use podlab_session::Session;
 use podlab_session::session::Branch;
 
-use crate::account::{Account, Action, Ending, Fact, actions};
+use crate::account::{Account, Ending, HarmKind};
 use crate::comparison::Comparison;
+use crate::recorder::{Action, actions};
+use crate::recording::Fact;
 use crate::watch::Watch;
 pub use repairs::Repairs;
 pub use runs::{RunRow, RunTable, Runs};
@@ -150,7 +152,7 @@ impl Follower {
     #[must_use]
     pub fn interval(&self) -> Option<SimDuration> {
         let watch = &self.state.aside.as_ref().or(self.trouble())?.watch;
-        (!watch.has_ended()).then(|| watch.interval(self.observed_at))
+        (!watch.has_ended()).then(|| watch.interval())
     }
 
     /// To be called whenever the session has changed.
@@ -299,7 +301,7 @@ impl Follower {
         self.state.repairs.begin(purpose, script);
 
         // The rollout of a protection is no part of a failure that is over.
-        let is_over = self.account().is_some_and(|it| it.outcome().recovered_after.is_some());
+        let is_over = self.account().is_some_and(|it| it.outcome.recovered_after.is_some());
         if let Some(trouble) =
             self.state.trouble.as_mut().filter(|_| *purpose != Purpose::Protect || !is_over)
         {
@@ -318,7 +320,7 @@ impl Follower {
         if let Some(Trouble { watch, comparison: Some(first), .. }) = trouble
             && let Some((plan, account)) = watch.plan.as_ref().zip(watch.account())
             && first.baseline.recovered_after.is_none()
-            && account.outcome().recovered_after.is_some()
+            && account.outcome.recovered_after.is_some()
             && matches!(plan.failure.target, Target::Workload | Target::Service)
         {
             repairs.forget(plan);
@@ -332,7 +334,7 @@ impl Follower {
             && latest.is_none_or(|Trouble { watch, .. }| {
                 let is_over = |it: &Account| matches!(it.ending(), Some(Ending::Recovered { .. }));
                 let is_idle = |it: &Account| {
-                    watch.plan.is_none() && it.length() == 1 && it.outcome().watched > COPY_INTERVAL
+                    watch.plan.is_none() && it.length() == 1 && it.outcome.watched > COPY_INTERVAL
                 };
                 watch.refusal().is_some()
                     || watch.account().is_some_and(|it| is_over(it) || is_idle(it))
@@ -341,10 +343,14 @@ impl Follower {
         if let Some(before) = self.recent.clone().filter(|_| is_free)
             && let Some(action) = actions(cluster, before.trace().len()).next()
         {
-            let new = Some(self.begin(Watch::of_action(&before, action.at, None), before, false));
+            let new = Some(self.begin(Watch::of_action(&before, &action), before, false));
             let has_result =
                 self.trouble().is_some_and(|it| it.is_learners && it.watch.refusal().is_none());
-            *(if has_result { &mut self.state.aside } else { &mut self.state.trouble }) = new;
+            if has_result {
+                self.state.aside = new;
+            } else {
+                self.state.trouble = new;
+            }
         }
     }
 
@@ -369,7 +375,7 @@ impl Follower {
         {
             let scenario = Arc::clone(session.scenario());
             *comparison =
-                Some(Comparison::new(scenario, before, Arc::clone(plan), account.outcome()));
+                Some(Comparison::new(scenario, before, Arc::clone(plan), account.outcome.clone()));
         }
     }
 
@@ -381,10 +387,10 @@ impl Follower {
         self.state.edits = self.state.runs.edits(cluster);
 
         let is_harmful = watch.account().is_some_and(|account| {
-            let outcome = account.outcome();
-            matches!(account.ending(), Some(Ending::Lasts { .. }))
-                || outcome.is_losing && outcome.watched >= EDIT_TIME_MAX
-                || account.is_disturbance() && self.state.runs.edits(before) == self.state.edits
+            let outcome = &account.outcome;
+            outcome.has(&HarmKind::Lasts)
+                || outcome.requests_lost.still_grows && outcome.watched >= EDIT_TIME_MAX
+                || account.is_disturbance && self.state.runs.edits(before) == self.state.edits
         });
         if is_harmful {
             self.state.trouble = self.state.aside.take();

@@ -8,7 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::failure::{self, Plan, Progress, Purpose};
 use podlab_session::Session;
 
-use crate::account::Secrets;
+use crate::recording::Secrets;
 
 #[derive(Clone, Default)]
 pub struct Repairs {

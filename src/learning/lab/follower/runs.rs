@@ -7,7 +7,7 @@ use podlab_scenario::failure::{Cost, Plan, Repeat};
 
 use super::setup::{Difference, Setup};
 use crate::account::Outcome;
-use crate::comparison::{cost_to_compare, is_harmless, size};
+use crate::comparison::{cost_to_compare, size};
 use crate::watch::Watch;
 
 /// The oldest are forgotten.
@@ -82,7 +82,7 @@ impl Runs {
             run.left = Some(Setup::of(cluster).into());
         }
         if run.outcome.is_none() && account.ending().is_some() {
-            run.outcome = Some(account.outcome());
+            run.outcome = Some(account.outcome.clone());
         }
     }
 
@@ -138,20 +138,21 @@ impl Runs {
     #[must_use]
     pub fn table(&self, failure: &str) -> Option<RunTable> {
         let own = self.all.iter().filter(|run| run.plan.failure.name == failure);
-        let ended = own.filter_map(|run| Some((&run.plan, run.struck.as_ref()?, run.outcome?)));
+        let ended =
+            own.filter_map(|run| Some((&run.plan, run.struck.as_ref()?, run.outcome.clone()?)));
         let (last, ..) = ended.clone().next_back()?;
         let runs = Vec::from_iter(ended.filter(|(plan, ..)| {
             plan.site.focus() == last.site.focus()
                 && plan.to_repeat().is_as_hard_as(&last.to_repeat())
         }));
 
-        let outcomes = Vec::from_iter(runs.iter().map(|(.., outcome)| *outcome));
+        let outcomes = Vec::from_iter(runs.iter().map(|(.., outcome)| outcome.clone()));
         let cost = cost_to_compare(last.failure.cost, &outcomes[..1], outcomes.iter());
         let rows = runs.iter().enumerate().map(|(index, (_, setup, outcome))| RunRow {
             differences: runs[index.saturating_sub(1)].1.differences(setup),
-            outcome: *outcome,
+            outcome: outcome.clone(),
             size: size(cost, &outcomes[0], outcome),
-            is_harmless: is_harmless(&[*outcome]),
+            is_harmless: outcome.is_harmless(),
         });
         Some(RunTable { cost, rows: rows.collect() })
     }

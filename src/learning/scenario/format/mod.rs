@@ -142,6 +142,10 @@ pub struct ScenarioSpec {
     /// How long the cluster runs before the learner arrives, such as `30s`.
     #[serde(default = "default_settle")]
     pub settle: Duration,
+    /// How long an experiment runs, such as `10m`. Without it, the run goes on for two minutes after
+    /// its last entry, and longer while Kubernetes is waiting for something.
+    #[serde(default)]
+    pub duration: Option<Duration>,
     /// For thousands of nodes or Pods: the time before the learner arrives leaves no Normal Events
     /// and no causes, and Pods are scheduled and started without the usual delays.
     #[serde(default)]

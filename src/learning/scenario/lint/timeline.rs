@@ -6,9 +6,13 @@ use podlab_model::{Kind, suggest};
 
 use super::Lint;
 use crate::board;
+use crate::experiment::is_experiment;
 use crate::failure::{self, Break, PlanError, Target};
 use crate::format::Expectation;
 use crate::schedule::{Deed, cues};
+use crate::script::Effect;
+use crate::spec::TimelineEntry;
+use crate::timeline::is_script;
 
 const SUGGESTIONS: usize = 3;
 
@@ -41,6 +45,31 @@ impl Lint<'_> {
                     "this expects nothing",
                     "write it like {requestsLost: 0}".to_owned(),
                 );
+            }
+
+            let does_nothing = scenario.break_of(index).is_none()
+                && entry.fault.is_none()
+                && entry.apply.is_empty()
+                && entry.run.is_empty();
+            if expected.is_some()
+                && does_nothing
+                && !self.gaps.has_unknown_field(&at)
+                && !self.gaps.touch(&at)
+            {
+                let hint = "put it into the entry whose cost it limits, as in {at: 10s, break: sigterm, expect: {requestsLost: 0}}";
+                self.error(
+                    &pointer,
+                    "this entry does nothing, so its `expect` has nothing to measure",
+                    hint.to_owned(),
+                );
+            }
+            if is_experiment(scenario)
+                && let Some(number) = first_racing_line(entry)
+            {
+                let message =
+                    "the lines of an entry start at once, but this one needs an earlier one";
+                let hint = "join them with && in one line, or give it an entry with a later time";
+                self.warning(&format!("{at}/run/{number}"), message, hint.to_owned());
             }
 
             // To bash this is the end of a loop, so nothing would happen.
@@ -143,4 +172,40 @@ impl Lint<'_> {
         };
         self.error(at, format!("nothing in this file is named \"{name}\""), hint);
     }
+}
+
+/// The first line that names an object which is being changed at the same instant.
+fn first_racing_line(entry: &TimelineEntry) -> Option<usize> {
+    let applied = entry.apply.iter().filter_map(|object| object["metadata"]["name"].as_str());
+    let mut changed = Vec::from_iter(applied);
+    if is_script(entry) {
+        return None;
+    }
+
+    for (number, line) in entry.run.iter().enumerate() {
+        let Some(name) = object_named(line) else { continue };
+        if changed.contains(&name) {
+            return Some(number);
+        }
+        if Effect::of(line) == Effect::Change {
+            changed.push(name);
+        }
+    }
+    None
+}
+
+/// `web` in `kubectl scale deployment web`, `kubectl logs deploy/web` and `kubectl run web`.
+fn object_named(line: &str) -> Option<&str> {
+    const VERBS_WITHOUT_KIND: [&str; 6] = ["cordon", "drain", "exec", "logs", "run", "uncordon"];
+
+    let words = Vec::from_iter(line.split_whitespace().take_while(|word| *word != "--"));
+    words.windows(2).filter(|pair| !pair[1].starts_with('-')).find_map(|pair| {
+        match pair[1].split_once('/') {
+            Some((kind, name)) => Kind::from_word(kind).map(|_| name),
+            None if Kind::from_word(pair[0]).is_some() || VERBS_WITHOUT_KIND.contains(&pair[0]) => {
+                Some(pair[1])
+            }
+            None => None,
+        }
+    })
 }

@@ -154,7 +154,7 @@ impl Screen for AccountScreen {
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),
             Action::Why | Action::Describe | Action::Yaml => {
                 let target = lab.plan().and_then(|plan| plan.target.as_ref());
-                let about = target.or_else(|| lab.follower.account()?.focus());
+                let about = target.or_else(|| lab.follower.account()?.focus.as_ref());
                 return about
                     .map_or_else(Vec::new, |key| object_actions::commands(action, key, context));
             }

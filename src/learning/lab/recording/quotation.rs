@@ -16,7 +16,7 @@ pub(crate) fn in_one_line(text: &str) -> String {
 }
 
 /// A message of Kubernetes that ends a sentence.
-pub(super) fn quotation(text: &str) -> String {
+pub(crate) fn quotation(text: &str) -> String {
     let line = shortened(text);
-    if line.ends_with(['.', '…']) { line } else { line + "." }
+    if line.ends_with(['.', '?', '!', '…']) { line } else { line + "." }
 }

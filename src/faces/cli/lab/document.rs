@@ -1,0 +1,224 @@
+//! Accounts and recordings for programs. `docs/reference/failures.md` describes the fields.
+
+use serde_json::{Value, json};
+
+use podlab_app::lab::lines::Line;
+use podlab_app::lab::report::Report;
+use podlab_app::lab::results::{self, Summary};
+use podlab_app::lab::words::{self, whole_seconds};
+use podlab_app::lab::{harms, standing};
+use podlab_app::locale::Locale;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::recording::{self, LaneId, Phase, Recording, State, Subject, tell};
+use podlab_lab::{Account, Figure, Harm, HarmKind, Item, Outcome, Programme, Verdict};
+use podlab_scenario::failure::Plan;
+use podlab_scenario::schedule::Deed;
+
+/// The last line of `podlab run`.
+pub(super) fn programme(programme: &Programme, is_solved: bool, locale: &Locale) -> Value {
+    let (recording, zero) = (programme.recording(), programme.started_at);
+    let requests = recording.requests_in(recording.period());
+    let failures = programme.items.iter().filter(|item| item.is_failure());
+    let commands = programme.items.iter().flat_map(|item| &item.commands).map(|it| {
+        json!({"atSeconds": it.started_at.since(zero).as_secs(), "command": it.line, "output": it.output, "exitCode": it.exit_code})
+    });
+
+    json!({
+        "at": recording.until.as_micros(),
+        "solved": is_solved,
+        "goals": 0,
+        "reached": 0,
+        "failures": Value::from_iter(failures.map(|it| item(programme, it, locale))),
+        "total": {
+            "requestsSent": requests.sent,
+            "requestsLost": requests.lost,
+            "requestsUnexplained": programme.unexplained_losses(),
+            "seconds": seconds(recording.until.since(zero)),
+        },
+        "lanes": lanes(recording, zero, locale),
+        "commands": Value::from_iter(commands),
+        "ending": standing::sentence(locale, recording).text,
+    })
+}
+
+/// What `podlab break -o json` prints, without the comparison, and with the entry's expectations.
+fn item(programme: &Programme, item: &Item, locale: &Locale) -> Value {
+    let mut fields = match item.account() {
+        Some(own) => account(item.plan(), own, locale),
+        None => json!({}),
+    };
+    if item.plan().is_none() {
+        let Summary { name, target, .. } = Summary::of(locale, item);
+        fields["failure"] = name.into();
+        fields["title"] = results::title(locale, programme, item).into();
+        fields["target"] = target.into();
+        fields["commands"] = match &item.cue.deed {
+            Deed::Break(_) => json!([]),
+            Deed::Fault(_) => json!([fields["title"]]),
+            Deed::Change(commands) => json!(commands),
+        };
+    }
+
+    fields["atSeconds"] = item.cue.at.as_secs().into();
+    fields["complete"] = (item.is_over() && item.error().is_none()).into();
+    fields["error"] = item.error().map(ToString::to_string).into();
+    fields["expectations"] = item.verdicts().iter().map(verdict).collect();
+    fields
+}
+
+fn verdict(verdict: &Verdict) -> Value {
+    let value = |figure| match figure {
+        Figure::Amount(amount) => json!(amount),
+        Figure::Code(code) => json!(code),
+        Figure::Flag(flag) => json!(flag),
+    };
+    json!({
+        "cost": verdict.cost,
+        "expected": value(verdict.expected),
+        "measured": verdict.measured.ok().map(value),
+        "met": verdict.is_met(),
+    })
+}
+
+/// `plan` is `None` for a single fault or a command.
+pub(super) fn account(plan: Option<&Plan>, account: &Account, locale: &Locale) -> Value {
+    let report = Report::new(locale, plan, account);
+    let moments =
+        report.moments.iter().map(|it| json!({"seconds": it.after.as_secs(), "text": it.text()}));
+    let target = plan.and_then(|it| it.target.as_ref());
+
+    let fields = json!({
+        "failure": plan.map(|it| &it.failure.name),
+        "title": plan.map(|it| words::title(locale, &it.failure)),
+        "target": target.map_or("cluster".to_owned(), ToString::to_string),
+        "namespace": target.map(|it| &*it.namespace).filter(|it| !it.is_empty()),
+        "commands": plan.map_or_else(Vec::new, Plan::causes),
+        "undo": plan.map_or_else(Vec::new, |it| it.commands(&it.failure.undo)),
+        "earlier": report.earlier,
+        "moments": Value::from_iter(moments),
+        "result": Value::from_iter(report.result.iter().map(|it| it.text.as_str())),
+        "missingSymptom": account.missing_symptom,
+        "standIns": account.stand_ins,
+        "lesson": plan.and_then(|it| it.failure.lesson.as_ref()),
+    });
+    let mut fields = with_costs(fields, &account.outcome);
+    fields["secondsWithoutPod"] = account.outcome.seconds_without_pod.own.into();
+    fields
+}
+
+/// For a row of a comparison or of `--all`, which is about one workload.
+pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
+    fields["requestsSent"] = outcome.requests_sent.into();
+    fields["requestsLost"] = outcome.requests_lost.own.into();
+    fields["requestsLostAnyway"] = outcome.requests_lost.anyway.into();
+    fields["recovered"] = outcome.recovered_after.is_some().into();
+    fields["secondsToRecover"] = outcome.recovered_after.map(whole_seconds).into();
+    fields["secondsWatched"] = whole_seconds(outcome.watched).into();
+    fields["secondsWithoutPod"] = outcome.seconds_without_target.into();
+    fields["secondsWithoutChanges"] = outcome.seconds_without_changes.own.into();
+    fields["secondsToStop"] = outcome.stop.map(|stop| whole_seconds(stop.took)).into();
+    fields["exitCode"] = outcome.stop.map(|stop| stop.code).into();
+    fields["requestsMeasured"] = outcome.requests_lost.gap.is_none().into();
+    fields["dataLost"] = outcome.has(&HarmKind::DataLost).into();
+    fields["stopFailed"] = outcome.has(&HarmKind::FailedStop).into();
+    fields["checkFailed"] = outcome.has(&HarmKind::CommandFailed).into();
+    fields["harms"] = outcome.harms.iter().map(harm).collect();
+    fields
+}
+
+fn harm(harm: &Harm) -> Value {
+    let object = harm.object.as_ref().map(words::target);
+    json!({"kind": harms::name(&harm.kind), "object": object, "seconds": harm.kind.seconds()})
+}
+
+pub(super) fn lanes(recording: &Recording, zero: SimTime, locale: &Locale) -> Value {
+    let mut lines = podlab_engine::SortedMap::<LaneId, Vec<Value>>::new();
+    for own in &recording.lines {
+        lines.entry(own.lane).or_default().extend(line(recording, own, zero, locale));
+    }
+
+    let lanes = recording.lanes().map(|(id, lane)| {
+        let stretches = lane.stretches(recording.period()).filter(|it| *it.state != State::Absent);
+        let spans = stretches.map(|stretch| {
+            let mut fields = state(stretch.state);
+            fields["from"] = seconds(stretch.period.from.since(zero));
+            fields["to"] = seconds(stretch.period.to.since(zero));
+            if let Subject::Client(index) = lane.subject {
+                fields["lost"] = recording.clients[index].requests_in(stretch.period).lost.into();
+            }
+            fields
+        });
+
+        let mut fields = identity(recording, id);
+        fields["spans"] = spans.collect();
+        fields["lines"] = lines.remove(&id).into_iter().flatten().collect();
+        fields
+    });
+    lanes.collect()
+}
+
+fn line(
+    recording: &Recording,
+    line: &recording::Line,
+    zero: SimTime,
+    locale: &Locale,
+) -> Option<Value> {
+    let told = tell(recording, &mut std::iter::once(line), &[]).pop()?;
+    let text = Line::of(locale, &told, zero).sentence().text;
+    Some(
+        json!({"at": seconds(line.at.since(zero)), "fact": told.message.id.trim_start_matches("lab-"), "text": text}),
+    )
+}
+
+fn identity(recording: &Recording, id: LaneId) -> Value {
+    let subject = &recording[id].subject;
+    let (kind, name) = match subject {
+        Subject::Timeline => ("timeline", "timeline"),
+        Subject::Api => ("api", "api"),
+        Subject::Leader(component) => ("leader", component.as_str()),
+        Subject::Client(index) => ("client", &*recording.clients[*index].name),
+        Subject::Node(name) => ("node", &**name),
+        Subject::Pod(key) => ("pod", &*key.name),
+        Subject::Workload(key) => ("workload", &*key.name),
+        Subject::Claim(key) => ("claim", &*key.name),
+        Subject::Quota(key) => ("quota", &*key.name),
+        Subject::Service(key) => ("service", &*key.name),
+    };
+    let namespace = subject.key().map(|key| key.namespace).filter(|it| !it.is_empty());
+    json!({"kind": kind, "name": name, "namespace": namespace, "workload": recording.workload_of(id).map(ToString::to_string)})
+}
+
+fn state(state: &State) -> Value {
+    match state {
+        State::Absent => json!({}),
+        State::Served { .. } => json!({"losing": null}),
+        State::Losing { how, .. } => json!({"losing": how.name()}),
+        State::Endpoints { ready, is_misrouted, .. } => {
+            json!({"ready": ready, "misrouted": is_misrouted})
+        }
+        State::Replicas(it) => {
+            json!({"ready": it.ready, "wanted": it.wanted, "rollingOut": it.open_rollouts > 0})
+        }
+        State::FailedJob => json!({"failed": true}),
+        State::Pod(pod) => json!({
+            "status": pod.status,
+            "ready": pod.is_ready,
+            "deleted": pod.is_deleted,
+            "restarts": pod.restarts,
+            "node": pod.node,
+            "off": pod.phase == Phase::Off,
+        }),
+        State::Claim { phase, is_full } => json!({"status": phase, "full": is_full}),
+        State::Quota { resource, used, hard, .. } => {
+            json!({"resource": resource, "used": used, "hard": hard})
+        }
+        State::Machine(machine) => json!({"status": machine.name()}),
+        State::Leader(node) => json!({"node": node}),
+        State::Api { is_writable } => json!({"writable": is_writable}),
+    }
+}
+
+/// To the millisecond.
+fn seconds(span: SimDuration) -> Value {
+    (span.as_millis() as f64 / 1_000.0).into()
+}

@@ -1,0 +1,347 @@
+//! One entry of an experiment: how far it has come, its commands, and its account.
+
+use std::sync::Arc;
+
+use podlab_cluster::Cluster;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_explain::diagnosis::Message;
+use podlab_scenario::Lesson;
+use podlab_scenario::failure::{Plan, Progress, Repair, TimedFailure};
+use podlab_scenario::schedule::{Cue, Deed, Schedule};
+use podlab_scenario::script::Effect;
+
+use crate::account::{Account, Act, COMMAND_TIME_MAX};
+use crate::recorder::{Recorder, first_trouble};
+use crate::recording::{Fact, quotation, shortened};
+use crate::rehearsal::LabError;
+use crate::verdict::{self, Verdict};
+use crate::watch::follow_script;
+
+#[derive(Clone)]
+pub struct Item {
+    pub cue: Cue,
+    /// Those of its `run` and `apply` that have started, without the values of Secrets.
+    pub commands: Vec<CommandRun>,
+    state: State,
+    /// As the schedule had it at the last observation.
+    failure: Option<TimedFailure>,
+    earlier: Option<Message>,
+    account: Option<Account>,
+}
+
+#[derive(Clone, Debug)]
+pub struct CommandRun {
+    pub started_at: SimTime,
+    /// When it has ended, or was last seen running.
+    pub seen_at: SimTime,
+    pub line: String,
+    pub output: String,
+    /// `None` while it runs.
+    pub exit_code: Option<i32>,
+}
+
+/// The numbers are indices of acts.
+#[derive(Clone)]
+enum State {
+    Ahead,
+    Preparing(usize),
+    Begun(usize),
+    Impossible(LabError),
+}
+
+/// What an entry reads and writes at one observation.
+pub(super) struct Stage<'a> {
+    pub(super) lesson: &'a Lesson,
+    pub(super) cluster: &'a Cluster,
+    pub(super) recorder: &'a mut Recorder,
+    pub(super) acts: &'a mut Vec<Act>,
+}
+
+impl Item {
+    pub(super) fn new(cue: Cue) -> Self {
+        Self {
+            cue,
+            commands: Vec::new(),
+            state: State::Ahead,
+            failure: None,
+            earlier: None,
+            account: None,
+        }
+    }
+
+    /// Notes what has been started, before the recorder sees its effects.
+    pub(super) fn note_beginnings(&mut self, index: usize, stage: &mut Stage<'_>) {
+        self.failure = Schedule::of(stage.lesson).failure(index).cloned();
+        match self.state {
+            State::Ahead => self.begin(index, stage),
+            State::Preparing(preparation) => self.await_strike(preparation, stage),
+            State::Begun(_) | State::Impossible(_) => {}
+        }
+
+        if let (
+            State::Begun(act),
+            Some(TimedFailure { plan, repair: Repair::Started { at, .. }, .. }),
+        ) = (&self.state, &self.failure)
+            && stage.acts[*act].repairs.is_empty()
+        {
+            stage.acts[*act].repairs.push(*at);
+            let command = shortened(&plan.commands(&plan.failure.undo).join("; "));
+            stage.recorder.note(*at, Fact::Repaired { command });
+        }
+    }
+
+    fn begin(&mut self, index: usize, stage: &mut Stage<'_>) {
+        let at = stage.lesson.arrived_at() + self.cue.at;
+        let is_change = matches!(self.cue.deed, Deed::Change(_));
+        if !is_change && let Some(error) = Schedule::of(stage.lesson).error(index, stage.cluster) {
+            // What was broken before is the likeliest reason.
+            self.earlier = first_trouble(stage.recorder, stage.cluster);
+            return self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)));
+        }
+
+        let act = self.act(at, stage);
+        if self.plan().is_some_and(|plan| !plan.failure.prepare.is_empty()) {
+            // What the rollout of a preparation costs is not the failure's doing.
+            self.state = State::Preparing(stage.acts.len());
+            return stage.acts.push(Act { plan: None, awaits_repair: false, ..act });
+        }
+        self.state = State::Begun(stage.acts.len());
+        stage.acts.push(act);
+    }
+
+    fn act(&mut self, at: SimTime, stage: &mut Stage<'_>) -> Act {
+        let act = Act::new(at, stage.recorder, stage.cluster);
+        self.earlier.clone_from(&act.earlier);
+
+        match (&self.cue.deed, &self.failure) {
+            (_, Some(failure)) => Act {
+                awaits_repair: failure.repair != Repair::Never,
+                ..act.with_plan(&failure.plan)
+            },
+            (Deed::Break(_), None) => act,
+            (Deed::Fault(fault), None) => {
+                stage
+                    .recorder
+                    .note(at, Fact::Fault { fault: fault.name(), target: fault.target() });
+                act.naming(&fault.target(), &stage.recorder.recording)
+            }
+            (Deed::Change(commands), None) => {
+                let text = commands.join("; ");
+                let only_looks = self.only_looks();
+                if !only_looks {
+                    stage.recorder.note(at, Fact::ScenarioCommand { command: shortened(&text) });
+                }
+                Act { only_looks, ..act.naming(&text, &stage.recorder.recording) }
+            }
+        }
+    }
+
+    fn await_strike(&mut self, preparation: usize, stage: &mut Stage<'_>) {
+        let Some(failure) = &self.failure else { return };
+        let last_seen = stage.recorder.recording.until;
+        match Progress::of(stage.cluster, failure.script) {
+            Progress::Preparing if last_seen < stage.acts[preparation].at + COMMAND_TIME_MAX => {
+                return;
+            }
+            Progress::Preparing => self.fail(LabError::NeverBegins),
+            Progress::Refused(error) => {
+                self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)))
+            }
+            Progress::Running | Progress::Done | Progress::CheckFailed(_) => {
+                let first =
+                    stage.recorder.new_actions(stage.cluster).first().map(|action| action.at);
+                let act = self.act(first.unwrap_or(last_seen), stage);
+                self.state = State::Begun(stage.acts.len());
+                stage.acts.push(act);
+            }
+        }
+        stage.acts[preparation].done_at = Some(last_seen);
+    }
+
+    /// Notes the commands that have ended, after the recorder has seen their effects.
+    pub(super) fn note_endings(&mut self, index: usize, stage: &mut Stage<'_>) {
+        let State::Begun(act) = self.state else { return };
+        let Some(TimedFailure { script, repair, .. }) = self.failure else {
+            return self.follow_commands(index, act, stage);
+        };
+
+        let act = &mut stage.acts[act];
+        if act.done_at.is_none()
+            && let Some(Err(error)) =
+                follow_script(script, true, act, stage.recorder, stage.cluster)
+        {
+            // It has not happened, so nothing is charged to it.
+            (act.only_looks, act.awaits_repair) = (true, false);
+            return self.fail(LabError::Refused(error));
+        }
+        if let (Repair::Started { at, script }, true) = (repair, act.awaits_repair) {
+            let is_running =
+                follow_script(script, false, act, stage.recorder, stage.cluster).is_none();
+            act.awaits_repair = is_running && stage.cluster.now() < at + COMMAND_TIME_MAX;
+        }
+    }
+
+    /// A command may be there to fail, as one that probes the API. That is its result then.
+    fn follow_commands(&mut self, index: usize, act: usize, stage: &mut Stage<'_>) {
+        let (schedule, now, act) =
+            (Schedule::of(stage.lesson), stage.cluster.now(), &mut stage.acts[act]);
+        if act.done_at.is_some() {
+            return;
+        }
+
+        let known = std::mem::take(&mut self.commands);
+        let secrets = &stage.recorder.recording.secrets;
+        for (place, result) in schedule.commands(index, stage.cluster).into_iter().enumerate() {
+            // The lines of a script start one after the other.
+            let first_seen = if known.is_empty() { act.at } else { now };
+            self.commands.push(CommandRun {
+                started_at: known.get(place).map_or(first_seen, |it| it.started_at),
+                seen_at: known
+                    .get(place)
+                    .filter(|it| it.exit_code.is_some())
+                    .map_or(now, |it| it.seen_at),
+                line: secrets.hide(&result.line),
+                output: secrets.hide(&result.output),
+                exit_code: result.exit_code,
+            });
+        }
+        if let Deed::Change(lines) = &mut self.cue.deed {
+            *lines = lines.iter().map(|line| secrets.hide(line)).collect();
+        }
+
+        for (place, command) in self.commands.iter().enumerate() {
+            let was_running = known.get(place).is_none_or(|it| it.exit_code.is_none());
+            if let Some(code) = command.exit_code.filter(|code| *code != 0 && was_running) {
+                let error = command
+                    .output
+                    .lines()
+                    .next()
+                    .map_or_else(|| format!("exit code {code}."), quotation);
+                act.has_check_failed = true;
+                act.note_error(
+                    now,
+                    Fact::CommandFailed { command: shortened(&command.line), error },
+                    stage.recorder,
+                );
+            }
+        }
+
+        if !schedule.is_running(index, stage.cluster) {
+            act.done_at = Some(now);
+            let is_change = matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks;
+            let mut changes =
+                self.commands.iter().filter(|it| Effect::of(&it.line) == Effect::Change).peekable();
+            act.is_silent = is_change && changes.peek().is_some() && changes.all(names_no_change);
+        }
+    }
+
+    pub(super) fn fail(&mut self, error: LabError) {
+        self.state = State::Impossible(error);
+        self.account = None;
+    }
+
+    pub(super) fn take_account(&mut self, accounts: &[Account]) {
+        if let State::Begun(act) = self.state {
+            self.account = Some(accounts[act].clone());
+        }
+    }
+
+    /// When it begins, or when its repair does.
+    pub(super) fn next_due(&self, started_at: SimTime) -> Option<SimTime> {
+        match (&self.state, &self.failure) {
+            (State::Ahead, _) => Some(started_at + self.cue.at),
+            (_, Some(TimedFailure { repair: Repair::DueAt(at), .. })) => Some(*at),
+            _ => None,
+        }
+    }
+
+    pub(super) fn is_preparing(&self) -> bool {
+        matches!(self.state, State::Preparing(_))
+    }
+
+    #[must_use]
+    pub fn has_begun(&self) -> bool {
+        !matches!(self.state, State::Ahead)
+    }
+
+    /// Until the whole programme is over, an account that has ended may go on.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.error().is_some() || self.account().is_some_and(|it| it.ending().is_some())
+    }
+
+    /// Whether it has only commands like `kubectl get`.
+    #[must_use]
+    pub fn only_looks(&self) -> bool {
+        let Deed::Change(commands) = &self.cue.deed else { return false };
+        commands.iter().all(|it| Effect::of(it) != Effect::Change)
+    }
+
+    /// Why it could not happen.
+    #[must_use]
+    pub fn error(&self) -> Option<&LabError> {
+        let State::Impossible(error) = &self.state else { return None };
+        Some(error)
+    }
+
+    /// What was broken before it.
+    #[must_use]
+    pub fn earlier(&self) -> Option<&Message> {
+        self.earlier.as_ref()
+    }
+
+    /// `None` unless it is a failure of the lab that has begun.
+    #[must_use]
+    pub fn plan(&self) -> Option<&Plan> {
+        if self.error().is_some() {
+            return None;
+        }
+        self.failure.as_ref().map(|failure| Arc::as_ref(&failure.plan))
+    }
+
+    #[must_use]
+    pub fn account(&self) -> Option<&Account> {
+        self.account.as_ref()
+    }
+
+    /// How long after the failure its `for` has repaired it.
+    #[must_use]
+    pub fn repaired_after(&self) -> Option<SimDuration> {
+        let Repair::Started { at, .. } = self.failure.as_ref()?.repair else { return None };
+        Some(at.since(self.account()?.began_at))
+    }
+
+    /// Whether it belongs among the results. A change does if it has done harm or has expectations.
+    #[must_use]
+    pub fn is_failure(&self) -> bool {
+        let has_harmed = self.account().is_some_and(|it| !it.outcome.harms.is_empty());
+        !matches!(self.cue.deed, Deed::Change(_)) || self.cue.expect.is_some() || has_harmed
+    }
+
+    /// One for each of its expectations. None is met before the account is complete.
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<Verdict> {
+        let Some(expected) = &self.cue.expect else { return Vec::new() };
+        verdict::judge(expected, self.account().filter(|it| it.ending().is_some()), self.plan())
+    }
+}
+
+/// kubectl names each object that it changes. What it runs elsewhere may be silent.
+fn names_no_change(command: &CommandRun) -> bool {
+    const VERBS: [&str; 12] = [
+        "annotate", "apply", "cordon", "delete", "drain", "label", "patch", "replace", "rollout",
+        "scale", "set", "taint",
+    ];
+
+    let has_word = |words: &[&str]| command.line.split_whitespace().any(|it| words.contains(&it));
+    let says_nothing = |line: &str| {
+        line.starts_with("No resources found")
+            || line.starts_with("Warning")
+            || line.ends_with("(no change)")
+            || line.ends_with(" unchanged")
+    };
+    has_word(&VERBS)
+        && !has_word(&["exec", "ssh", "fault"])
+        && !command.line.contains('>')
+        && command.output.lines().all(says_nothing)
+}

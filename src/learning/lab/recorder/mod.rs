@@ -1,0 +1,174 @@
+//! Reads a cluster again and again, and writes what it sees into a [`Recording`].
+//!
+//! Each kind of lane has a file. What comes from the `store` and from the trace of `causes` has its
+//! exact time. Elections and full volumes are timed only as exactly as the cluster is observed.
+
+mod causes;
+mod claims;
+mod clients;
+mod control_plane;
+mod events;
+mod findings;
+mod machines;
+mod pods;
+mod quotas;
+mod services;
+mod stops;
+mod store;
+mod workloads;
+
+use podlab_cluster::{Cluster, Fault};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_explain::diagnosis::stand_in_images;
+use podlab_model::{Kind, ObjectKey};
+
+pub(crate) use causes::{Action, actions};
+pub use findings::is_troubled;
+pub(crate) use findings::{Finding, Findings, first_trouble, trouble_in};
+pub(crate) use workloads::{LASTING_KINDS, is_rolled_out};
+
+use crate::recording::{Fact, Recording, Subject};
+use clients::Clients;
+use control_plane::ControlPlane;
+use machines::Machines;
+use pods::Pods;
+use services::Services;
+use stops::Stops;
+use store::{Cursor, Write};
+
+/// Most happens this soon after somebody has acted.
+const BUSY_TIME: SimDuration = SimDuration::from_secs(10);
+
+#[derive(Clone)]
+pub(crate) struct Recorder {
+    pub(crate) recording: Recording,
+    cursor: Cursor,
+    machines: Machines,
+    pods: Pods,
+    services: Services,
+    stops: Stops,
+    control_plane: ControlPlane,
+    clients: Clients,
+}
+
+impl Recorder {
+    pub(crate) fn new(cluster: &Cluster) -> Self {
+        let now = cluster.now();
+        let mut recording = Recording::new(now);
+        recording.secrets.learn(cluster);
+        let mut recorder = Self {
+            cursor: Cursor::at(cluster),
+            machines: Machines::default(),
+            pods: Pods::default(),
+            services: Services::default(),
+            stops: Stops::default(),
+            control_plane: ControlPlane::of(cluster),
+            clients: Clients::new(cluster, &mut recording),
+            recording,
+        };
+
+        let Self { machines, pods, control_plane, recording, .. } = &mut recorder;
+        machines.observe(cluster, now, recording);
+        control_plane.observe(cluster, None, recording);
+        pods.list(cluster, machines, recording);
+        for write in store::list(cluster, false) {
+            recorder.apply(cluster, &write);
+        }
+
+        recorder.pods.workloads.age(&mut recorder.recording);
+        claims::measure(cluster, &recorder.pods, &mut recorder.recording);
+        recorder.recording.forget_history();
+        recorder
+    }
+
+    /// How much time may pass until the next observation.
+    pub(crate) fn interval(&self, acted_at: SimTime) -> SimDuration {
+        let is_busy = self.recording.until < acted_at + BUSY_TIME;
+        SimDuration::from_millis(if is_busy { 200 } else { 1_000 })
+    }
+
+    /// The faults and commands that the next observation will pass.
+    pub(crate) fn new_actions(&self, cluster: &Cluster) -> Vec<Action> {
+        actions(cluster, self.cursor.causes).collect()
+    }
+
+    /// Adds what somebody has done, or what has come of a command.
+    pub(crate) fn note(&mut self, at: SimTime, fact: Fact) {
+        let lane = self.recording.lane(Subject::Timeline);
+        self.recording.say(at, lane, fact);
+    }
+
+    /// Takes in what has happened since the last call.
+    pub(crate) fn observe(&mut self, cluster: &Cluster) {
+        let (trace, seen) = (cluster.trace(), self.cursor.causes);
+        let writes = self.cursor.advance(cluster, &self.recording);
+        if !writes.is_empty() {
+            self.recording.secrets.learn(cluster);
+        }
+
+        // No write tells that a machine has lost its power, but the fault that did it has a time.
+        let fault = trace.iter_from(seen).rfind(|(id, _)| trace.detail::<Fault>(*id).is_some());
+        let fault_at = fault.map(|(_, cause)| cause.at);
+        let switched_at = fault_at.unwrap_or(cluster.now());
+        let (earlier, later) = writes.split_at(writes.partition_point(|it| it.at < switched_at));
+
+        self.pods.forget_removed();
+        earlier.iter().for_each(|write| self.apply(cluster, write));
+        let switched = self.machines.observe(cluster, switched_at, &mut self.recording);
+        self.pods.follow_machines(switched_at, &switched, &self.machines, &mut self.recording);
+        later.iter().for_each(|write| self.apply(cluster, write));
+
+        let Self { recording, machines, pods, stops, .. } = self;
+        let mut reader = causes::Reader { cluster, machines, pods, stops, recording };
+        for (id, cause) in trace.iter_from(seen) {
+            reader.read(id, cause);
+        }
+
+        stops.observe(cluster, recording);
+        pods.find_blocking_budgets(cluster, machines, recording);
+        claims::measure(cluster, pods, recording);
+        self.services.examine(cluster, recording);
+        self.control_plane.observe(cluster, fault_at, recording);
+        self.clients.observe(cluster, pods, recording);
+        recording.until = cluster.now();
+        self.list_waits();
+    }
+
+    fn apply(&mut self, cluster: &Cluster, write: &Write) {
+        let Self { recording, machines, pods, services, .. } = self;
+        match write.key.kind {
+            Kind::Node => machines.apply(cluster, write, recording),
+            Kind::Pod => pods.apply(cluster, write, machines, recording),
+            Kind::EndpointSlice => services.apply(write, pods, recording),
+            Kind::PersistentVolumeClaim => claims::apply(write, pods, recording),
+            Kind::PersistentVolume => claims::apply_volume(write, recording),
+            Kind::ResourceQuota => quotas::apply(write, recording),
+            Kind::Event => events::apply(cluster, write, pods, recording),
+            Kind::Service => services.note_edit(write),
+            Kind::Secret => {}
+            _ => pods.workloads.apply(write, recording),
+        }
+    }
+
+    /// The most pressing stand first. Without controllers, their timers do not run.
+    fn list_waits(&mut self) {
+        let mut waits = self.stops.waits();
+        waits.extend(self.control_plane.waits(&mut self.recording));
+        if self.control_plane.has_controllers() {
+            waits.extend(self.machines.waits(&mut self.recording));
+            waits.extend(self.pods.waits(&self.machines, &self.recording));
+        }
+        self.recording.waits = waits;
+    }
+
+    /// The workloads that are behind a Service, and that nobody has called of late.
+    pub(crate) fn unreached(&self, cluster: &Cluster) -> SortedSet<ObjectKey> {
+        self.services.unreached(cluster, &self.pods)
+    }
+
+    /// The images of a workload for which a stand-in runs.
+    pub(crate) fn stand_ins(&self, cluster: &Cluster, workload: &ObjectKey) -> Vec<String> {
+        let images = self.pods.of(workload).flat_map(|pod| stand_in_images(cluster, pod));
+        Vec::from_iter(SortedSet::from_iter(images))
+    }
+}

@@ -1,0 +1,184 @@
+//! The lanes of Services: their endpoints, and whether anybody calls them.
+
+use podlab_cluster::Cluster;
+use podlab_cluster::trace::contacts_of;
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
+use podlab_explain::diagnosis::{self, Health, diagnose};
+use podlab_model::core::Service;
+use podlab_model::discovery::EndpointSlice;
+use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_scenario::failure::workload_of;
+
+use super::pods::Pods;
+use super::store::Write;
+use crate::recording::{Fact, Name, Phase, Recording, Span, State, Subject};
+
+/// A Pod that has not called a server for this long does not need it for its visitors.
+const CALL_INTERVAL_MAX: SimDuration = SimDuration::from_secs(5);
+/// kube-proxy has followed a change by then.
+const SYNC_TIME: SimDuration = SimDuration::from_secs(1);
+/// How often *why* is asked again about a Service that leads nowhere.
+const EXAMINATION_INTERVAL: SimDuration = SimDuration::from_secs(10);
+
+#[derive(Clone, Default)]
+pub(super) struct Services {
+    /// By Service and by their own names.
+    slices: SortedMap<ObjectKey, SortedMap<Name, Object>>,
+    /// Those whose ports have changed.
+    doubtful: SortedMap<ObjectKey, Doubt>,
+}
+
+#[derive(Clone, Copy)]
+struct Doubt {
+    edited_at: SimTime,
+    /// From when *why*'s next answer holds.
+    since: SimTime,
+}
+
+struct Endpoint {
+    pod: Option<ObjectKey>,
+    is_ready: bool,
+    is_serving: bool,
+}
+
+impl Services {
+    pub(super) fn note_edit(&mut self, write: &Write) {
+        let [old, new] = [&write.old, &write.new]
+            .map(|it| it.as_ref()?.get::<Service>()?.spec.as_ref()?.ports.as_ref());
+        if old.is_some() && old != new {
+            self.doubtful.insert(write.key.clone(), Doubt { edited_at: write.at, since: write.at });
+        }
+    }
+
+    pub(super) fn apply(&mut self, write: &Write, pods: &Pods, recording: &mut Recording) {
+        let Some(key) = write.new.as_ref().or(write.old.as_ref()).and_then(service_of) else {
+            return;
+        };
+        let (at, lane) = (write.at, recording.lane(Subject::Service(key.clone())));
+
+        let slices = self.slices.entry(key.clone()).or_default();
+        if let Some(doubt) = self.doubtful.get_mut(&key) {
+            doubt.since = at;
+        }
+        let old = match &write.new {
+            Some(slice) => slices.insert(write.key.name.clone(), slice.clone()),
+            None => slices.remove(&write.key.name),
+        };
+        if slices.is_empty() {
+            return recording.set(at, lane, State::Absent, None);
+        }
+
+        let all = Vec::from_iter(slices.values().flat_map(endpoints));
+        let ready = all.iter().map(|it| u32::from(it.is_ready)).sum();
+        let leaving = all.iter().map(|it| u32::from(it.is_serving && !it.is_ready)).sum();
+        let staying = SortedSet::from_iter(all.iter().filter(|it| it.is_ready).map(|it| &it.pod));
+        let dropped =
+            old.iter().flat_map(endpoints).filter(|it| it.is_serving && !staying.contains(&it.pod));
+        let dropped = Vec::from_iter(dropped.filter_map(|it| pods.get(&it.pod?)));
+        let ailing = dropped.iter().find(|known| {
+            let lane = known.lane(recording);
+            recording[lane].last().state.pod().is_none_or(|pod| pod.phase != Phase::Ready)
+        });
+
+        let mut is_misrouted = false;
+        if let State::Endpoints { ready: before, is_misrouted: was_so, .. } =
+            recording[lane].last().state
+        {
+            is_misrouted = was_so;
+            if ready == 0 && before > 0 {
+                let is_by_selector = all.is_empty() && !dropped.is_empty() && ailing.is_none();
+                recording.say(at, lane, Fact::NoEndpoints { is_by_selector });
+            } else if ready > 0 && before == 0 {
+                recording.say(at, lane, Fact::EndpointsBack {});
+            } else if ready < before && ailing.is_some_and(|it| !it.state.is_deleted) {
+                // That a Pod which is being replaced leaves its Service is routine.
+                recording.say(at, lane, Fact::FewerEndpoints { count: ready });
+            }
+        }
+        let through = ailing.map(|known| known.lane(recording));
+        recording.set(at, lane, State::Endpoints { ready, leaving, is_misrouted }, through);
+    }
+
+    /// A Service with a wrong port has all its endpoints, so only *why* can tell that it is broken.
+    pub(super) fn examine(&mut self, cluster: &Cluster, recording: &mut Recording) {
+        self.doubtful.retain(|key, Doubt { edited_at, since }| {
+            let lane = recording.lane(Subject::Service(key.clone()));
+            let State::Endpoints { ready, leaving, is_misrouted: was_so } =
+                recording[lane].last().state
+            else {
+                return false;
+            };
+            if cluster.now() < *since + SYNC_TIME {
+                return true;
+            }
+
+            let health = diagnose(cluster, &diagnosis::Subject::Object(key.clone())).health;
+            let is_misrouted = health == Health::Unwell && ready > 0;
+            let state = State::Endpoints { ready, leaving, is_misrouted };
+            recording.push(
+                lane,
+                Span { from: *since, state, through: None, edited_at: Some(*edited_at) },
+            );
+            if is_misrouted && !was_so {
+                recording.say(*since, lane, Fact::Misrouted {});
+            }
+            *since = cluster.now() + EXAMINATION_INTERVAL;
+            health != Health::Healthy
+        });
+    }
+
+    /// A stand-in calls nobody, so the database behind one is among these.
+    pub(super) fn unreached(&self, cluster: &Cluster, pods: &Pods) -> SortedSet<ObjectKey> {
+        let called = called_addresses(cluster);
+        let mut is_reached: SortedMap<ObjectKey, bool> = SortedMap::new();
+        for (key, slices) in &self.slices {
+            let service = cluster.object(key);
+            let address = service
+                .as_ref()
+                .and_then(|it| it.get::<Service>()?.spec.as_ref()?.cluster_ip.as_deref());
+            let is_called = address.is_some_and(|it| called.contains(it));
+
+            for known in slices.values().flat_map(endpoints).filter_map(|it| pods.get(&it.pod?)) {
+                *is_reached.entry(workload_of(&known.pod)).or_default() |=
+                    is_called || called.contains(known.pod.ip());
+            }
+        }
+        is_reached.retain(|_, is_reached| !*is_reached);
+        is_reached.into_keys().collect()
+    }
+}
+
+fn called_addresses(cluster: &Cluster) -> SortedSet<String> {
+    let of_visitors = cluster.recent_requests().filter_map(|request| request.endpoint);
+    let of_pods = cluster.nodes().iter().flat_map(|node| {
+        node.machine.sandboxes().filter_map(move |sandbox| contacts_of(cluster, node, sandbox.id))
+    });
+    let contacts = of_pods.flat_map(|it| &it.contacts);
+    let recent = contacts.filter(|it| cluster.now().since(it.at) <= CALL_INTERVAL_MAX);
+    of_visitors.chain(recent.filter_map(|it| Some(it.to?.ip()))).map(|it| it.to_string()).collect()
+}
+
+/// The Service of an EndpointSlice. Of the cluster's own Services, applications need only DNS.
+fn service_of(object: &Object) -> Option<ObjectKey> {
+    let name = object.get::<EndpointSlice>()?.metadata.label("kubernetes.io/service-name")?;
+    let is_internal = matches!(object.namespace(), "kube-system" | "metallb-system");
+    if name == "kubernetes" || is_internal && name != "kube-dns" {
+        return None;
+    }
+    Some(ObjectKey::new(Kind::Service, object.namespace(), name))
+}
+
+fn endpoints(slice: &Object) -> impl Iterator<Item = Endpoint> {
+    let all = slice.get::<EndpointSlice>().into_iter().flat_map(|it| &it.endpoints).flatten();
+    all.map(|endpoint| {
+        let name = endpoint.target_ref.as_ref().and_then(|it| it.name.as_deref());
+        let conditions = endpoint.conditions.as_ref();
+        // The API says that an endpoint without the condition counts as ready.
+        let is_ready = conditions.and_then(|it| it.ready) != Some(false);
+        Endpoint {
+            pod: name.map(|name| ObjectKey::new(Kind::Pod, slice.namespace(), name)),
+            is_ready,
+            is_serving: conditions.and_then(|it| it.serving).unwrap_or(is_ready),
+        }
+    })
+}

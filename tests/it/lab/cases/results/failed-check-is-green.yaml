@@ -1,0 +1,30 @@
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: green}
+spec:
+  timeline:
+  - at: 10s
+    run:
+    - kubectl exec deploy/web -- cat /nope | grep hi
+    - kubectl exec deploy/web -- cat /etc/hostname | grep web
+    expect: {checkFailed: false}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: nginx:1.27
+        ports: [{containerPort: 80}]
+
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec: {selector: {app: web}, ports: [{port: 80}]}
