@@ -144,7 +144,7 @@ fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
 
 #[slow]
 #[test]
-fn an_account_is_the_same_whether_or_not_something_else_breaks_meanwhile() {
+fn an_account_mentions_what_later_failures_lose_and_is_otherwise_the_same() {
     let first_of = |later: &str| {
         let timeline = format!("  timeline: [{{at: 1s, break: pending, for: 20s}}{later}]\n");
         let programme = Programme::finished(open(&(kiosk("podlab/web", "", 10) + &timeline)));
@@ -152,7 +152,10 @@ fn an_account_is_the_same_whether_or_not_something_else_breaks_meanwhile() {
     };
     assert_eq!(
         first_of(", {at: 5s, break: no-endpoints, for: 5s}, {at: 6s, break: sigterm}"),
-        first_of("")
+        first_of("").replace(
+            "It cost none of the visitors' 302 requests.",
+            "Meanwhile 46 requests were lost that are counted for something else."
+        )
     );
 }
 
