@@ -13,7 +13,7 @@
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 use super::act::Act;
-use crate::recording::{Ailment, LaneId, Machine, Period, Recording, Span, State, Subject};
+use crate::recording::{Ailment, Fact, LaneId, Machine, Period, Recording, Span, State, Subject};
 
 /// The index of an act. `None` stands for the cluster as it was found.
 pub(super) type Owner = Option<usize>;
@@ -22,6 +22,8 @@ pub(super) type Owner = Option<usize>;
 const SAME_MOMENT: SimDuration = SimDuration::from_secs(1);
 /// A Pod or a Service can lose requests for this long after a change.
 const AFTERMATH: SimDuration = SimDuration::from_secs(5);
+/// The kubelets have caught up this long after an outage of the API.
+const REPORT_DELAY: SimDuration = SimDuration::from_secs(30);
 /// A container that has been restarted so often is in a loop, whatever else happens.
 const LOOP_RESTARTS: i32 = 2;
 
@@ -124,7 +126,13 @@ impl Blame {
             match list {
                 List::Spans => sweep.change(lane, index),
                 List::Lines => {
-                    let owner = sweep.owner_of_instant(lane, at);
+                    let owner = match recording.lines[index].fact {
+                        // It concerns whoever has cordoned the Pod's node.
+                        Fact::BudgetBlocks { .. } => {
+                            sweep.node_of(lane, at).and_then(|node| sweep.last_owner(node))
+                        }
+                        _ => sweep.owner_of_instant(lane, at),
+                    };
                     blame.lines[index] = owner;
                     // Requests are lost to a crash before the API knows of it.
                     if recording.lines[index].fact.is_crash() {
@@ -347,6 +355,7 @@ impl Sweep<'_> {
             return self
                 .latest(at, &|index, act| has_touched(index, act) && !has_passed_by(index))
                 .or_else(|| self.latest(at, &has_touched))
+                .or_else(|| self.behind_silent_api(own.group, at))
                 .or_else(|| self.latest(at, &|_, act| act.aims.is_empty()));
         }
         self.owner_of_group(own.group, at, false)
@@ -423,10 +432,23 @@ impl Sweep<'_> {
         self.last_changes.get(&lane)?.owner
     }
 
+    /// Any Pod may need the API, and its failure is reported only once the API is back.
+    fn behind_silent_api(&self, group: LaneId, at: SimTime) -> Owner {
+        if self.has_touched(None, group) {
+            return None;
+        }
+        let outage = self.spells.iter().rfind(|it| it.ailment == Ailment::ReadOnly)?;
+        outage.owner.filter(|_| at.since(outage.period.to) <= REPORT_DELAY)
+    }
+
+    fn node_of(&self, pod: LaneId, at: SimTime) -> Option<LaneId> {
+        let name = self.recording[pod].state_before(at).pod()?.node.clone()?;
+        self.recording.find(&Subject::Node(name))
+    }
+
     /// That of a Pod's node, if no request can reach it.
     fn outage_around(&self, pod: LaneId, at: SimTime) -> Option<&Spell> {
-        let name = self.recording[pod].state_before(at).pod()?.node.clone()?;
-        let node = self.recording.find(&Subject::Node(name))?;
+        let node = self.node_of(pod, at)?;
         let state = self.recording[node].state_before(at);
         self.spell_on(node)
             .filter(|_| matches!(state, State::Machine(Machine::Off | Machine::CutOff)))

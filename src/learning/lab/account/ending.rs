@@ -90,7 +90,10 @@ impl Course {
         let stuck_until = share.with(Ailment::Stuck).map(|it| it.period.to).max();
         let has_just_restarted =
             stuck_until.is_some_and(|end| end <= now && now < end + RESTART_TIME);
-        let is_overdue = now.since(act.at) >= PATIENCE && silence >= SILENCE;
+        // A machine that is back gives its Pods a new chance, for which a controller may have to wait.
+        let returns = share.with(Ailment::MachineOut).filter(|it| !it.lasts());
+        let last_chance = returns.map(|it| it.period.to).fold(act.at, SimTime::max);
+        let is_overdue = now.since(last_chance) >= PATIENCE && silence >= SILENCE;
         let ending = match known_wait(share, is_well, is_looping, inquiry.is_final) {
             Some(wait) if inquiry.is_final || silence >= WAIT_MAX && !act.awaits_repair => {
                 Ok(Ending::Open { findings: vec![wait.into()] })
