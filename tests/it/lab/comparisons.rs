@@ -93,15 +93,13 @@ fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_any_application() {
         let mut pending = Rehearsal::new(&sound, &plan("pending-selector", &sound).unwrap());
         pending.finish().unwrap();
 
-        for cluster in [&sound, pending.cluster()] {
+        // A workload whose rollout is still stuck is not called recovered.
+        for (cluster, recovery) in [(&sound, Some(SimDuration::ZERO)), (pending.cluster(), None)] {
             let plan = Arc::new(Plan::new(&nothing, cluster, None).unwrap());
             let account = Rehearsal::new(cluster, &plan).finish().unwrap();
             let outcome = account.outcome;
             assert_eq!(account.lines, []);
-            assert_eq!(
-                (outcome.requests_lost.own, outcome.recovered_after),
-                (0, Some(SimDuration::ZERO))
-            );
+            assert_eq!((outcome.requests_lost.own, outcome.recovered_after), (0, recovery));
         }
     }
 }
