@@ -201,9 +201,12 @@ fn check_recovery(trial: &Trial, failure: &Value, own: Option<Period>) {
         else {
             continue;
         };
-        // A rollout that a later entry has begun may still be open.
-        let is_as_before =
-            |it: &Value| !is_unwell(it) || last.facts["outdated"] == false && !lacks_pods(it);
+        // A later entry may have begun a rollout meanwhile, or taken a Pod.
+        let is_as_before = |it: &Value| {
+            !is_unwell(it)
+                || last.facts["outdated"] == false && !lacks_pods(it)
+                || !lacks_pods(&last.facts) && it["outdated"] == false && own.to < seen.end
+        };
         let is_back =
             seen.ever(key, Period { from: last.period.to, to: recovery + SLACK }, is_as_before);
         require!(

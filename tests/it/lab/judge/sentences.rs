@@ -37,6 +37,9 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
     let (at, said) = (number(&line["at"]), text(&line["text"]));
     let near = Period::around(at);
     let is = |fact: &str, value: Value| seen.ever(&key, near, |it| it[fact] == value);
+    let has_endpoints = |count: Value| {
+        seen.ever(&format!("slice/{name}"), near, |it| *it == count) || is("ready", count)
+    };
     let turns = |fact: &str| is(fact, true.into()) && is(fact, false.into());
 
     // A kubelet reports what it finds when it lists its containers, once a second. One that
@@ -45,9 +48,12 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
     let is_unheard = soon.to > seen.end || seen.is_unheard(&key, at);
     let reported = |holds: &dyn Fn(&Value) -> bool| is_unheard || seen.ever(&key, soon, holds);
 
-    // After a burst of 25 Events about one object, most are dropped.
+    // After a burst of 25 Events about one object, most are dropped. Those count too that have never
+    // reached the API.
     let events = format!("event/{name}");
-    let is_throttled = seen.during(&events, Period { from: 0.0, to: at }).count() >= 25;
+    let past = Period { from: 0.0, to: at };
+    let is_throttled = seen.during(&events, past).count() >= 25
+        || past.instants().any(|it| seen.is_unheard(&key, it));
     let period = if is_throttled { Period { from: 0.0, ..soon } } else { soon };
     let event = |reason: &str| {
         is_unheard
@@ -97,10 +103,11 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
         "crashed" | "struck" | "out-of-memory" | "killed" => reported(&has_code),
         // The status of a stopping Pod waits for its last container: the grace period at most.
         "exited" | "exited-at-once" => {
-            is_unheard || seen.ever(&key, Period { to: soon.to + 8.0, ..soon }, has_code)
+            let grace = Period { to: soon.to + 8.0, ..soon };
+            is_unheard || seen.is_unheard(&key, grace.to) || seen.ever(&key, grace, has_code)
         }
-        "no-endpoints" => is("ready", 0.into()),
-        "fewer-endpoints" => is("ready", figure_after(said, " has ")),
+        "no-endpoints" => has_endpoints(0.into()),
+        "fewer-endpoints" => has_endpoints(figure_after(said, " has ")),
         "endpoints-back" => seen.ever(&key, near, |it| it["ready"] != 0),
         "claim-bound" => is("status", "Bound".into()),
         "claim-protected" => is("status", "Terminating".into()),

@@ -133,12 +133,12 @@ impl Witness {
         self.open = present;
     }
 
-    /// What `kubectl get pods,events --watch` shows between two looks, such as a last exit code.
+    /// What `kubectl get --watch` shows between two looks, such as a last exit code.
     fn note_passing_states(&mut self, cluster: &Cluster, now: f64) {
         if self.revision == 0 {
             return;
         }
-        for kind in [Kind::Pod, Kind::Event] {
+        for kind in [Kind::Pod, Kind::EndpointSlice, Kind::Event] {
             let range = storage_key::range(kind, "default");
             for change in cluster.store().unwrap().events(&range, Revision(self.revision)).unwrap()
             {
@@ -152,6 +152,12 @@ impl Witness {
                         facts["deleted"] = true.into();
                     }
                     self.note(&format!("pod/{}", object.name()), now, facts);
+                } else if kind == Kind::EndpointSlice {
+                    let service = text(&shown["metadata"]["labels"]["kubernetes.io/service-name"]);
+                    let ready = list(&shown["endpoints"])
+                        .iter()
+                        .filter(|it| it["conditions"]["ready"] == true);
+                    self.note(&format!("slice/{service}"), now, ready.count().into());
                 } else {
                     let name = text(&shown["involvedObject"]["name"]);
                     let facts = json!({
