@@ -1911,7 +1911,7 @@ end-several = At the end, { $first }, and { $last }.
 end-separator = {", "}
 end-all-ready = { $count ->
     [0] no workload asks for a Pod
-    [one] the only Pod is ready
+    [one] the only active Pod is ready
     [2] both Pods are ready
     *[other] all { $count } Pods are ready
     }

@@ -154,6 +154,7 @@ lab-served-again = { $is_after_timeout ->
 lab-misrouted = has ready Pods, but its new ports do not lead to them (`targetPort`).
 lab-keeps-claim = stay{ lab-s } Terminating, since the node cannot confirm the stop, and so hold{ lab-s } on to { lab-its } claim.
 lab-placed-in-vain = { lab-is } placed on { $node }, which has no power, and cannot start there.
+lab-killed-late = had a little longer, since the kubelet always leaves 2 s between the signal and SIGKILL.
 lab-no-quorum = has { $connected } of its { $voters } members and needs { $quorum }, so kubectl and the controllers can change nothing.
 lab-quorum-holds = still has { $connected } of its { $voters } members, which is a majority.
 lab-no-etcd-leader = has no leader, so every change has to wait.

@@ -124,6 +124,7 @@ lab-served-again = { $is_after_timeout ->
 lab-misrouted = 有就绪的 Pod，但新的 port 设置通不到它们（`targetPort`）。
 lab-keeps-claim = 因为节点无法确认它已停止而停在 Terminating，所以仍占用著 PVC。
 lab-placed-in-vain = 被排到没有电的 { $node } 上，无法启动。
+lab-killed-late = 多得到一点时间，因为 kubelet 在信号和 SIGKILL 之间至少会留 2 秒。
 lab-no-quorum = 的 { $voters } 个成员只剩 { $connected } 个，而它需要 { $quorum } 个，所以 kubectl 和控制器都无法做任何变更。
 lab-quorum-holds = 的 { $voters } 个成员还有 { $connected } 个，仍然过半。
 lab-no-etcd-leader = 没有 leader，所有变更都必须等待。

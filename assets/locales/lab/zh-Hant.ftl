@@ -124,6 +124,7 @@ lab-served-again = { $is_after_timeout ->
 lab-misrouted = 有就緒的 Pod，但新的 port 設定通不到它們（`targetPort`）。
 lab-keeps-claim = 因為節點無法確認它已停止而停在 Terminating，所以仍佔用著 PVC。
 lab-placed-in-vain = 被排到沒有電的 { $node } 上，無法啟動。
+lab-killed-late = 多得到一點時間，因為 kubelet 在訊號和 SIGKILL 之間至少會留 2 秒。
 lab-no-quorum = 的 { $voters } 個成員只剩 { $connected } 個，而它需要 { $quorum } 個，所以 kubectl 和控制器都無法做任何變更。
 lab-quorum-holds = 的 { $voters } 個成員還有 { $connected } 個，仍然過半。
 lab-no-etcd-leader = 沒有 leader，所有變更都必須等待。

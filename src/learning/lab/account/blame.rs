@@ -9,11 +9,14 @@
 //! 6. the latest act.
 //!
 //! A running Pod that calls nobody does not fail because of an act that names only other things.
+//! A request that was sent to a dead node belongs to that node, whoever owns the losses around it.
 
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 use super::act::Act;
-use crate::recording::{Ailment, Fact, LaneId, Machine, Period, Recording, Span, State, Subject};
+use crate::recording::{
+    Ailment, Fact, LaneId, Machine, Period, Recording, Span, State, Subject, Timeouts,
+};
 
 /// The index of an act. `None` stands for the cluster as it was found.
 pub(super) type Owner = Option<usize>;
@@ -45,6 +48,15 @@ impl Spell {
     }
 }
 
+/// Requests that were sent to a Pod whose node was off or cut off.
+#[derive(Clone, Copy)]
+pub(super) struct Strays {
+    pub(super) at: SimTime,
+    pub(super) client: LaneId,
+    pub(super) count: u64,
+    pub(super) owner: Owner,
+}
+
 /// The owners are in the order of the recording's own lists.
 #[derive(Default)]
 pub(super) struct Blame {
@@ -53,6 +65,8 @@ pub(super) struct Blame {
     pub(super) lines: Vec<Owner>,
     pub(super) stops: Vec<Owner>,
     pub(super) waits: Vec<Owner>,
+    /// In the order of time.
+    pub(super) strays: Vec<Strays>,
 }
 
 #[derive(Clone, Copy)]
@@ -69,6 +83,8 @@ enum List {
     Lines,
     Stops,
     Waits,
+    /// Of the client with this index.
+    Timeouts(usize),
 }
 
 #[derive(Clone, Copy)]
@@ -91,9 +107,9 @@ struct Sweep<'a> {
     last_deletions: SortedMap<LaneId, Change>,
     /// Who has ever made each group unwell.
     culprits: SortedMap<LaneId, SortedSet<Owner>>,
-    /// Who has set the template or the number of replicas of each workload.
+    /// Who has edited each workload, or deleted one of its Pods.
     editors: SortedMap<LaneId, SortedSet<Owner>>,
-    /// Because of whom each Pod was created.
+    /// Who has set the template of each workload and Pod, or else why the Pod was created.
     creators: SortedMap<LaneId, Owner>,
 }
 
@@ -121,6 +137,7 @@ impl Blame {
             lines: vec![None; recording.lines.len()],
             stops: vec![None; recording.stops.len()],
             waits: vec![None; recording.waits.len()],
+            strays: Vec::new(),
         };
         for Entry { at, lane, list, index } in entries(recording) {
             match list {
@@ -141,6 +158,12 @@ impl Blame {
                 }
                 List::Stops => blame.stops[index] = sweep.owner_of_instant(lane, at),
                 List::Waits => blame.waits[index] = sweep.owner_of_instant(lane, at),
+                List::Timeouts(client) => {
+                    let Timeouts { pod, count, .. } = recording.clients[client].timeouts[index];
+                    if let Some(&Spell { owner, .. }) = sweep.outage_around(pod, at) {
+                        blame.strays.push(Strays { at, client: lane, count, owner });
+                    }
+                }
             }
         }
 
@@ -207,6 +230,11 @@ fn entries(recording: &Recording) -> Vec<Entry> {
     for (index, stop) in recording.stops.iter().enumerate() {
         entries.push(Entry { at: stop.since, lane: stop.pod, list: List::Stops, index });
     }
+    for (number, client) in recording.clients.iter().enumerate() {
+        for (index, &Timeouts { at, .. }) in client.timeouts.iter().enumerate() {
+            entries.push(Entry { at, lane: client.lane, list: List::Timeouts(number), index });
+        }
+    }
 
     entries.stable_sort_by_key(|it| (it.at, recording[it.lane].subject.rank(), it.list));
     entries
@@ -231,19 +259,26 @@ impl Sweep<'_> {
                 if is_edit {
                     self.editors.entry(lane).or_default().insert(owner);
                 }
+                if span.state.degree_of(Ailment::RollingOut) > before.degree_of(Ailment::RollingOut)
+                {
+                    self.creators.insert(lane, owner);
+                }
                 owner
             }
         };
 
+        let group = self.recording[lane].group;
         if *before == State::Absent {
-            self.creators.insert(lane, owner);
+            let author = self.creators.get(&group).copied();
+            self.creators.insert(lane, author.unwrap_or(owner));
         }
         self.last_changes.insert(lane, Change { at, owner });
         if before
             .pod()
             .is_some_and(|old| span.state.pod().is_none_or(|new| new.is_deleted && !old.is_deleted))
         {
-            self.last_deletions.insert(self.recording[lane].group, Change { at, owner });
+            self.last_deletions.insert(group, Change { at, owner });
+            self.editors.entry(group).or_default().insert(owner);
         }
         self.pass(lane, before, span, owner);
     }
@@ -347,7 +382,7 @@ impl Sweep<'_> {
             let has_touched = |index, act: &Act| {
                 self.names(act, own.group) || self.has_touched(Some(index), own.group)
             };
-            // An edit of a workload changes nothing in the Pods that run already.
+            // Neither an edit nor the deletion of a sibling changes a Pod that runs already.
             let has_passed_by = |index| {
                 self.creators.get(&lane) != Some(&Some(index))
                     && self.editors.get(&own.group).is_some_and(|all| all.contains(&Some(index)))
@@ -392,6 +427,10 @@ impl Sweep<'_> {
             return so_far.flatten();
         }
 
+        if let Some(spell) = span.through.and_then(|pod| self.outage_around(pod, at)) {
+            return spell.owner;
+        }
+
         // Where some requests were being lost already, it takes a new act to be blamed for the rest.
         let sent_at = at.saturating_sub(client.patience);
         let fresh = self.freshest(at);
@@ -401,7 +440,7 @@ impl Sweep<'_> {
 
         let group = span.through.map(|lane| self.recording[lane].group);
         if let Some(lane) = span.through {
-            if let Some(spell) = self.outage_around(lane, at).or_else(|| self.spell_on(lane)) {
+            if let Some(spell) = self.spell_on(lane) {
                 return spell.owner;
             }
             let change = self.last_changes.get(&lane).filter(|it| sent_at <= it.at + AFTERMATH);

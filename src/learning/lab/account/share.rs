@@ -4,7 +4,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::ObjectKey;
 
 use super::act::Act;
-use super::blame::{Blame, Owner, Spell};
+use super::blame::{Blame, Owner, Spell, Strays};
 use crate::recording::{
     Ailment, Client, Fact, LaneId, Line, Period, Recording, State, Stop, Subject,
 };
@@ -24,13 +24,16 @@ pub(super) struct Share<'a> {
     worsenings: Vec<Spell>,
     /// Those in which a later act has taken Pods from a workload.
     later_shortages: Vec<Spell>,
+    /// Those of all acts.
+    strays: &'a [Strays],
+    owner: Owner,
 }
 
 impl<'a> Share<'a> {
     pub(super) fn of(
         recording: &'a Recording,
         acts: &'a [Act],
-        blame: &Blame,
+        blame: &'a Blame,
         index: usize,
     ) -> Self {
         let act = &acts[index];
@@ -55,6 +58,8 @@ impl<'a> Share<'a> {
             stops: own(&recording.stops, &blame.stops, index),
             waits: own(&recording.waits, &blame.waits, index),
             turn,
+            strays: &blame.strays,
+            owner: Some(index),
             inherited: such(&|it| {
                 is_earlier(it.owner) && it.period.from < turn.to && it.period.to > turn.from
             }),
@@ -158,29 +163,54 @@ impl<'a> Share<'a> {
 
     /// What one client has lost because of it.
     pub(super) fn lost_by(&self, client: &Client) -> u64 {
+        let unclaimed =
+            |period| client.requests_in(period).lost - self.strays(client, period, &|_| true);
         let own = self.spells.iter().filter(|spell| spell.lane == client.lane);
-        own.map(|spell| {
-            client.requests_in(spell.period).lost - self.taken_from(spell, spell.period, client)
-        })
-        .sum()
+        let in_spells =
+            own.map(|spell| self.apart_from_worsenings(spell, spell.period, &unclaimed));
+        in_spells.sum::<u64>() + self.own_strays(client, self.recording.period())
     }
 
     /// The losses that others are charged with, and among which its own may be hidden.
     pub(super) fn lost_anyway_by(&self, client: &Client) -> u64 {
-        let inherited =
-            self.inherited.iter().filter(|spell| spell.lane == client.lane).map(|spell| {
-                let period = spell.period.within(self.turn);
-                client.requests_in(period).lost - self.taken_from(spell, period, client)
-            });
-        let own = self.spells.iter().filter(|spell| spell.lane == client.lane);
-        inherited.chain(own.map(|spell| self.taken_from(spell, spell.period, client))).sum()
+        let unclaimed =
+            |period| client.requests_in(period).lost - self.strays(client, period, &|_| true);
+        let foreign = |period| client.requests_in(period).lost - self.own_strays(client, period);
+
+        let mut lost = 0;
+        for spell in self.inherited.iter().filter(|spell| spell.lane == client.lane) {
+            lost += self.apart_from_worsenings(spell, spell.period.within(self.turn), &foreign);
+        }
+        for spell in self.spells.iter().filter(|spell| spell.lane == client.lane) {
+            lost +=
+                foreign(spell.period) - self.apart_from_worsenings(spell, spell.period, &unclaimed);
+        }
+        lost
     }
 
-    /// The losses within a part of a spell that belong to whoever has made it worse.
-    fn taken_from(&self, spell: &Spell, part: Period, client: &Client) -> u64 {
+    /// Counts within a part of a spell, except while another act has made it worse.
+    fn apart_from_worsenings(
+        &self,
+        spell: &Spell,
+        part: Period,
+        count: &dyn Fn(Period) -> u64,
+    ) -> u64 {
         let worse =
             self.worsenings.iter().filter(|it| it.lane == spell.lane && it.floor > spell.floor);
-        worse.map(|it| client.requests_in(it.period.within(part)).lost).sum()
+        count(part) - worse.map(|it| count(it.period.within(part))).sum::<u64>()
+    }
+
+    fn own_strays(&self, client: &Client, period: Period) -> u64 {
+        self.strays(client, period, &|owner| owner == self.owner)
+    }
+
+    fn strays(&self, client: &Client, period: Period, is_counted: &dyn Fn(Owner) -> bool) -> u64 {
+        let later = &self.strays[self.strays.partition_point(|it| it.at < period.from)..];
+        let within = later.iter().take_while(|it| it.at < period.to);
+        within
+            .filter(|it| it.client == client.lane && is_counted(it.owner))
+            .map(|it| it.count)
+            .sum()
     }
 
     /// For how long each lane has had an ailment because of it.

@@ -9,7 +9,7 @@ use super::ending::Inquiry;
 use super::{Account, Act, Ending, HarmKind, Measure, Unmeasured};
 use crate::recording::{
     Client, Count, Fact, LaneId, Loss, Machine, Phase, PodState, Recording, Replicas, Requests,
-    State, Subject, Who,
+    State, Subject, Timeouts, Who,
 };
 use crate::verdict::judge;
 
@@ -36,7 +36,7 @@ fn pod(phase: Phase) -> State {
         is_ready,
         is_deleted: false,
         restarts: 0,
-        node: None,
+        node: Some("node-1".into()),
     })
 }
 
@@ -98,6 +98,7 @@ impl Day {
             lane,
             patience,
             counts,
+            timeouts: Vec::new(),
         });
         self
     }
@@ -183,6 +184,19 @@ fn every_lost_request_is_charged_once_and_the_other_act_knows_of_it() {
         let lost = [0, 1].map(|index| accounts[index].outcome.requests_lost);
         assert_eq!((lost.map(|it| it.own), lost.map(|it| it.anyway)), (own, anyway), "{rates:?}");
     }
+}
+
+#[test]
+fn a_dead_node_keeps_its_requests_when_a_later_act_loses_the_rest() {
+    let mut day = Day::new().losing(&[(11, 5), (20, 10), (30, 0)]);
+    let node =
+        day.0.lane_from(Subject::Node("node-1".into()), None, State::Machine(Machine::Ready));
+    day.0.set(at(10), node, State::Machine(Machine::Off), None);
+    let pod = day.pod("web", 1);
+    day.0.clients[0].timeouts.extend((11..30).map(|it| Timeouts { at: at(it), pod, count: 5 }));
+
+    let accounts = day.accounts(&[command(10, &[]), command(20, &["web"])]);
+    assert_eq!([0, 1].map(|it| accounts[it].outcome.requests_lost.own), [95, 50]);
 }
 
 #[test]

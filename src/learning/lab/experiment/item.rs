@@ -227,6 +227,10 @@ impl Item {
         }
 
         if !schedule.is_running(index, stage.cluster) {
+            // What it has created had no lane when it began.
+            if let (Deed::Change(lines), []) = (&self.cue.deed, &act.aims[..]) {
+                *act = act.clone().naming(&lines.join("; "), &stage.recorder.recording);
+            }
             act.done_at = Some(now);
             let is_change = matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks;
             let mut changes =

@@ -3,12 +3,14 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, ObjectKey};
 use podlab_network::{Load, Outcome};
 
 use super::pods::Pods;
-use crate::recording::{Client, Count, Fact, LaneId, Loss, Recording, Requests, State, Subject};
+use crate::recording::{
+    Client, Count, Fact, LaneId, Loss, Recording, Requests, State, Subject, Timeouts,
+};
 
 /// A client counts as served once it has lost no request for this long.
 const QUIET: SimDuration = SimDuration::from_secs(2);
@@ -65,7 +67,14 @@ impl Clients {
             let lane = recording.lane_from(Subject::Client(index), None, state);
             let (name, patience) =
                 (Arc::clone(&spec.name), spec.timeout * (u64::from(spec.retries) + 1));
-            recording.clients.push(Client { name, address, lane, patience, counts: Vec::new() });
+            recording.clients.push(Client {
+                name,
+                address,
+                lane,
+                patience,
+                counts: Vec::new(),
+                timeouts: Vec::new(),
+            });
             let stale = stale_timeouts(load, now);
             let first = counters(load, stale);
             meters.push(Meter {
@@ -108,6 +117,7 @@ impl Clients {
 
                     let slice = Slice { cluster, pods, index, lost, served, how: loss_of(outcome) };
                     meter.note_losses(&slice, recording);
+                    slice.note_timeouts(at, recording);
                 }
                 _ => {
                     meter.is_served_since_loss |= served > 0;
@@ -134,6 +144,28 @@ struct Slice<'a> {
     how: Loss,
 }
 
+impl Slice<'_> {
+    fn note_timeouts(&self, at: SimTime, recording: &mut Recording) {
+        let mut by_address: SortedMap<_, u64> = SortedMap::new();
+        for request in self.cluster.recent_requests().filter(|it| it.load == self.index) {
+            if let (Outcome::TimedOut, Some(address)) = (request.outcome, request.endpoint)
+                && request.at > recording.until
+            {
+                *by_address.entry(address).or_default() += u64::from(request.count);
+            }
+        }
+
+        // The log also has the stale timeouts, which are not among the losses.
+        let mut left = self.lost;
+        for (address, count) in by_address {
+            let Some(known) = self.pods.with_address(&address.to_string()) else { continue };
+            let timeouts = Timeouts { at, pod: known.lane(recording), count: count.min(left) };
+            left -= timeouts.count;
+            recording.clients[self.index].timeouts.push(timeouts);
+        }
+    }
+}
+
 impl Meter {
     fn note_losses(&mut self, slice: &Slice<'_>, recording: &mut Recording) {
         let (lane, since) = (recording.clients[slice.index].lane, recording.until);
@@ -149,7 +181,9 @@ impl Meter {
         let total = self.streak.filter(|streak| streak.lost >= STREAK_MIN);
 
         let (at, how, is_news) = match (&recording[lane].last().state, total) {
-            (State::Losing { how, is_total: false }, Some(streak)) => (streak.from, *how, false),
+            (State::Losing { is_total: false, .. }, Some(streak)) => {
+                (streak.from, slice.how, false)
+            }
             // Timeouts of earlier requests may come between the refusals of later ones.
             (State::Losing { how, is_total: true }, Some(_)) if *how != slice.how => {
                 let mut own = slice.cluster.recent_requests().filter(|it| it.load == slice.index);
@@ -158,7 +192,7 @@ impl Meter {
                 }
                 (from, slice.how, false)
             }
-            (State::Losing { how, is_total: true }, None) => (from, *how, false),
+            (State::Losing { is_total: true, .. }, None) => (from, slice.how, false),
             (State::Losing { .. }, _) => return,
             _ => (from, first.map_or(slice.how, |it| loss_of(it.outcome)), true),
         };

@@ -136,6 +136,9 @@ impl Stopping {
         } else if was_killed {
             let seconds = self.grace_seconds;
             recording.say(exit.at, self.lane, Fact::Killed { container, seconds, code });
+            if exit.at.since(since).as_secs() > seconds {
+                recording.say(exit.at, self.lane, Fact::KilledLate {});
+            }
             if let (Some(last), 0) = (record.lines.last(), self.lines_told) {
                 recording.say(exit.at, self.lane, Fact::LastWords { line: shortened(&last.text) });
             }

@@ -90,6 +90,7 @@ podlab_explain::messages! {
         "lab-signal-ignored" => SignalIgnored { container: Name, signal: String },
         "lab-signal-waits" => SignalWaits { container: Name, signal: String, command: String },
         "lab-killed" => Killed { container: Name, seconds: u64, code: i32 },
+        "lab-killed-late" => KilledLate {},
         "lab-exited" => Exited { container: Name, code: i32 },
         "lab-left-first" => LeftFirst { first: Name, container: Name },
         "lab-logged" => Logged { line: String },

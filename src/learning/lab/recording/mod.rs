@@ -123,6 +123,16 @@ pub struct Client {
     pub(crate) patience: SimDuration,
     /// Its own counters, from zero at the beginning. A request counts when it ends.
     pub(crate) counts: Vec<Count>,
+    /// In the order of time.
+    pub(crate) timeouts: Vec<Timeouts>,
+}
+
+/// The losses of one [`Count`] that were sent to this Pod, and got no answer.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Timeouts {
+    pub(crate) at: SimTime,
+    pub(crate) pod: LaneId,
+    pub(crate) count: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
