@@ -48,12 +48,9 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
     let is_unheard = soon.to > seen.end || seen.is_unheard(&key, at);
     let reported = |holds: &dyn Fn(&Value) -> bool| is_unheard || seen.ever(&key, soon, holds);
 
-    // After a burst of 25 Events about one object, most are dropped. Those count too that have never
-    // reached the API.
+    // After a burst of 25 Events about one object, most are dropped.
     let events = format!("event/{name}");
-    let past = Period { from: 0.0, to: at };
-    let is_throttled = seen.during(&events, past).count() >= 25
-        || past.instants().any(|it| seen.is_unheard(&key, it));
+    let is_throttled = seen.during(&events, Period { from: 0.0, to: at }).count() >= 25;
     let period = if is_throttled { Period { from: 0.0, ..soon } } else { soon };
     let event = |reason: &str| {
         is_unheard
@@ -98,7 +95,16 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
             event("BackOff") || reported(&|it| text(&it["status"]).ends_with("BackOff"))
         }
         "hook-failed" => event("FailedPreStopHook"),
-        "probe-failed" | "pre-stop" => event("Killing") || is("deleted", true.into()),
+        "probe-failed" | "pre-stop" => {
+            // Its Events may have been used up while the API was silent, but the container still ends.
+            let has_ended = |it: &Value| {
+                !is("restarts", it["restarts"].clone())
+                    || it["status"] == "CrashLoopBackOff" && is("status", "Running".into())
+            };
+            event("Killing")
+                || is("deleted", true.into())
+                || seen.ever(&key, Period { to: soon.to + 8.0, ..soon }, has_ended)
+        }
         "restarted" => reported(&|it| it["restarts"] != 0),
         "crashed" | "struck" | "out-of-memory" | "killed" => reported(&has_code),
         // The status of a stopping Pod waits for its last container: the grace period at most.
