@@ -64,7 +64,7 @@
       en: ${atLeastThree} replicas on different nodes
       zh-Hant: ${atLeastThree} 個副本分散在不同節點
       zh-Hans: ${atLeastThree} 个副本分散在不同节点
-    say:
+    say: &replicas-say
       en: The other Pods answer when one Pod or one node fails. That does not help against a mistake that all of them share.
       zh-Hant: 一個 Pod 或節點故障時，其他 Pod 會回應。但如果所有 Pod 都有同樣的錯誤，這就沒有幫助。
       zh-Hans: 一个 Pod 或节点故障时，其他 Pod 会响应。但如果所有 Pod 都有同样的错误，这就没有帮助。
@@ -87,7 +87,7 @@
       en: preStop and a readiness probe
       zh-Hant: preStop 加上就緒探測
       zh-Hans: preStop 加上就绪探针
-    say:
+    say: &both-say
       en: The hook keeps the old Pod answering for a while, and the probe keeps requests away from the new one until it answers.
       zh-Hant: hook 讓舊的 Pod 多回應一陣子，探測則讓新的 Pod 在能回應之前不會收到請求。
       zh-Hans: hook 让旧的 Pod 多响应一阵子，探针则让新的 Pod 在能响应之前不会收到请求。
@@ -106,6 +106,43 @@
       zh-Hans: Pod 只有在通过这项检查时才会收到请求，滚动更新也会等它通过，才继续停止旧的 Pod。
     needs: [pre-stop]
     run: [*probe]
+  - &pre-stop-and-grace
+    title:
+      en: preStop and a grace period of ${graceWithHook} s
+      zh-Hant: preStop 加上 ${graceWithHook} 秒的寬限期
+      zh-Hans: preStop 加上 ${graceWithHook} 秒的宽限期
+    say: *pre-stop-say
+    needs: [service, short-grace]
+    run: [&room-for-hook {pod: {terminationGracePeriodSeconds: "${graceWithHook}"}}, *sleep]
+  - &probe-pre-stop-and-grace
+    title:
+      en: preStop, a probe and ${graceWithHook} s of grace
+      zh-Hant: preStop、就緒探測和 ${graceWithHook} 秒的寬限期
+      zh-Hans: preStop、就绪探针和 ${graceWithHook} 秒的宽限期
+    say: *both-say
+    needs: [service, short-grace]
+    run: [*room-for-hook, *sleep, *probe]
+  - &grace
+    title:
+      en: a grace period of ${enoughGrace} s
+      zh-Hant: ${enoughGrace} 秒的寬限期
+      zh-Hans: ${enoughGrace} 秒的宽限期
+    say:
+      en: The preStop hook and the program's cleanup both have to end within this time, or the container is killed.
+      zh-Hant: preStop hook 和程式的收尾工作都必須在這段時間內完成，否則容器會被強制終止。
+      zh-Hans: preStop hook 和程序的收尾工作都必须在这段时间内完成，否则容器会被强制终止。
+    needs: [slow-stop]
+    run: [{pod: {terminationGracePeriodSeconds: "${enoughGrace}"}}]
+  - &min-replicas
+    title:
+      en: "minReplicas: ${atLeastThree}, on different nodes"
+      zh-Hant: "minReplicas: ${atLeastThree}，分散在不同節點"
+      zh-Hans: "minReplicas: ${atLeastThree}，分散在不同节点"
+    say: *replicas-say
+    needs: [autoscaled, unspread, second-node]
+    run:
+    - kubectl patch hpa ${autoscaler} -p '{"spec":{"minReplicas":${atLeastThree}}}'
+    - *spread
   lesson: zero-lost
 
 - name: sigterm-ignored
@@ -505,6 +542,9 @@
   - *readiness
   - *pre-stop
   - *probe-and-pre-stop
+  - *pre-stop-and-grace
+  - *probe-pre-stop-and-grace
+  - *grace
   - *surge-first
   - {title: *recreate-title, say: *recreate-say, needs: [deployment, claim], run: *recreate}
   lesson: zero-lost
@@ -522,12 +562,13 @@
     zh-Hant: 在一分鐘內，一群訪客每秒向 ${service} 多送出最多 20 個請求。
     zh-Hans: 在一分钟内，一群访客每秒向 ${service} 多发出最多 20 个请求。
   needs: [visitors, no-policy]
+  # The crowd is no part of the application, whose quota must not count it.
   # The pauses vary around 50 ms. A crowd in step with the visitors would always be just ahead of them, or just behind.
   run:
   - &crowd >-
-    kubectl -n default run crowd --rm -i --restart=Never --image=busybox:1.36 --
+    kubectl -n kube-system run crowd --rm -i --restart=Never --image=busybox:1.36 --
     sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.0$((20 + RANDOM % 61)); done >/dev/null 2>&1'
-  undo: [&no-crowd kubectl -n default delete pod crowd --now --ignore-not-found]
+  undo: [&no-crowd kubectl -n kube-system delete pod crowd --now --ignore-not-found]
   protections:
   - *replicas
   - title:
@@ -1128,7 +1169,7 @@
     zh-Hans: ${node} 断电了。
   run: ["fault NodeDown ${node}"]
   undo: *power-on
-  protections: [*toleration, *replicas, *readiness, *out-of-service]
+  protections: [*toleration, *replicas, *min-replicas, *readiness, *out-of-service]
   lesson: worker-dies
 
 - name: drain
@@ -1164,7 +1205,11 @@
         metadata: {name: "${name}"}
         spec: {maxUnavailable: 1, selector: {matchLabels: "${labels}"}}
   - *probe-and-pre-stop
+  - *pre-stop-and-grace
+  - *probe-pre-stop-and-grace
+  - *grace
   - *probe-beside-hook
+  - *min-replicas
   - {title: *pre-stop-title, say: *pre-stop-say, needs: [no-pre-stop, readiness-probe], run: [*sleep]}
   lesson: drain
 
@@ -1240,6 +1285,7 @@
               labelSelector: {matchLabels: "${labels}"}
               matchLabelKeys: [pod-template-hash]
   - *toleration
+  - *out-of-service
   lesson: rack-117
 
 - name: zone-down
@@ -1297,6 +1343,29 @@
   undo: [fault Heal]
   protections: [*toleration, *replicas]
   lesson: worker-dies
+
+- name: slow
+  group: network
+  title:
+    en: A workload's network is slow
+    zh-Hant: 工作負載的網路變慢
+    zh-Hans: 工作负载的网络变慢
+  words: [latency, delay, lag, netem, 延遲, 延迟]
+  say:
+    en: Each TCP request to a Pod of ${name} arrives ${delay} late. Its probes and its own calls are not delayed.
+    zh-Hant: 送往 ${name} 的 Pod 的每個 TCP 請求都晚 ${delay} 才到。它的探測和它自己發出的呼叫不受影響。
+    zh-Hans: 发往 ${name} 的 Pod 的每个 TCP 请求都晚 ${delay} 才到。它的探针和它自己发出的调用不受影响。
+  run: ["kubectl annotate pod ${pods} podlab.dev/delay=${delay} --overwrite"]
+  undo: &no-delay
+  - kubectl get pod ${pods} --ignore-not-found -o name | xargs -I POD kubectl -n ${namespace} annotate POD podlab.dev/delay-
+  cost: recovery
+  protections:
+  - title:
+      en: the delay ended after 30 s
+      zh-Hant: 30 秒後結束延遲
+      zh-Hans: 30 秒后结束延迟
+    after: 30s
+    run: *no-delay
 
 - name: packet-loss
   group: network

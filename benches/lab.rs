@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use divan::Bencher;
 use podlab::scenario::Run;
-use podlab_lab::{Comparison, Programme, Rehearsal};
-use podlab_scenario::catalog;
+use podlab_engine::SimDuration;
+use podlab_lab::{Comparison, Programme, Rehearsal, variants};
 use podlab_scenario::failure::{self, Plan};
+use podlab_scenario::{catalog, run};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -41,6 +42,17 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
 fn bad_day() -> Programme {
     let scenario = catalog::find("bad-day").expect("it loads").expect("it comes with podlab");
     Programme::finished(Run::open(scenario, 1).expect("it opens"))
+}
+
+/// `pod-shutdown` alone, and on one thread with the five further runs that its variant takes.
+#[divan::bench(args = [1, 6], sample_count = 5)]
+fn runs_for_variants(count: usize) -> Vec<variants::Column> {
+    let scenario = catalog::find("pod-shutdown").expect("it loads").expect("it comes with podlab");
+    let start = run::settled(&scenario, 1).expect("it opens");
+    let played = Programme::finished(run::delayed(&scenario, &start, SimDuration::ZERO));
+    let columns = variants::columns(&played, &start);
+    variants::jobs(&columns).take(count).for_each(variants::Job::play);
+    columns
 }
 
 /// An experiment in which a Pod is deleted every half minute, with each workload in turn.

@@ -20,7 +20,7 @@
 //! | writing a lesson | | | `learning/scenario` | `authoring` | |
 //!
 //! `cargo test` also runs each experiment against its expectations, in `tests/it/lab/experiments.rs`,
-//! and solves each lesson, in `tests/it/lessons.rs`. Only `cargo test-all` runs a test that is marked
+//! and solves most of these lessons, in `tests/it/lessons.rs`. Only `cargo test-all` runs a test that is marked
 //! `#[slow]`.
 //!
 //! `learning/lab` causes these failures and measures what they cost. `scenarios/`, `assets/` and

@@ -9,8 +9,13 @@ spec:
   timeline:
   # The master with etcd's leader loses power.
   - {at: 10s, break: master-down, for: 30s, expect: {requestsLost: 0, secondsWithoutChanges: 5}}
-  # Two of the three lose power.
+  # master-1 and master-2 lose power, also in the variants.
   - {at: 1m30s, break: quorum-lost, for: 30s, expect: {requestsLost: 0, recovered: true}}
+  # Two masters are no better than one, since a majority of two is both.
+  variants:
+  - {name: one master, cluster: {controlPlanes: 1}}
+  - {name: two masters, cluster: {controlPlanes: 2}}
+  - {name: five masters, cluster: {controlPlanes: 5}}
 ---
 apiVersion: apps/v1
 kind: Deployment

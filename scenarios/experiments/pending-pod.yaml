@@ -7,10 +7,12 @@ spec:
   title: {en: A Pod stays Pending, zh-Hant: Pod 停在 Pending, zh-Hans: Pod 停在 Pending}
   cluster: {nodes: 2}
   timeline:
-  # web asks for more CPU than any node has.
-  - {at: 10s, break: pending, target: web, for: 30s, expect: {requestsLost: 0}}
-  # It asks for a label that no node has. Without `for`, nobody repairs that.
-  - {at: 1m, break: pending-selector, target: web, expect: {requestsLost: 0, recovered: false}}
+  # web asks for a label that no node has, and is rolled back after 30 s.
+  - {at: 10s, break: pending-selector, target: web, for: 30s, expect: {requestsLost: 0}}
+  # It asks for more CPU than any node has. This time a larger node is the cure.
+  - {at: 1m, break: pending, target: web, expect: {requestsLost: 0, recovered: true}}
+  - {at: 1m30s, addNodes: {name: large, allocatable: {cpu: "16"}}}
+  - {at: 2m30s, check: "pods('default', 'app=web').all(p, p.ready && p.node == 'large-1')"}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -22,7 +24,7 @@ spec:
     metadata: {labels: {app: web}}
     spec:
       containers:
-      - {name: web, image: "nginx:1.27", ports: [{containerPort: 80}]}
+      - {name: web, image: "nginx:1.27", ports: [{containerPort: 80}], lifecycle: {preStop: {sleep: {seconds: 5}}}}
 ---
 apiVersion: v1
 kind: Service

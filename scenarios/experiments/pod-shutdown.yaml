@@ -13,6 +13,11 @@ spec:
   - {at: 20s, break: sigterm, target: packer, expect: {exitCode: 0}}
   # The program of worker is PID 1, and has no handler for the signal.
   - {at: 30s, break: sigterm, target: worker, expect: {exitCode: 137}}
+  duration: 1m
+  # The trap of packer needs 3 s, and the usual grace period is 30 s.
+  variants:
+  - name: 2 s of grace for packer
+    patches: [{kind: Deployment, metadata: {name: packer}, spec: {template: {spec: {terminationGracePeriodSeconds: 2}}}}]
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -146,7 +146,9 @@ impl Cluster {
         cluster.add_nodes(&catalogue);
         cluster.leave_machines_bare();
         cluster.set_up_profile();
-        write_host_files(&cluster.spec, &mut cluster.nodes)?;
+        for index in cluster.nodes.indices() {
+            write_host_files(&cluster.spec, &mut cluster.nodes[index].machine)?;
+        }
         cluster.build_hall();
         standard_objects::install(&mut cluster);
         let groups = ["system:masters"];
@@ -320,7 +322,7 @@ impl Cluster {
         }
     }
 
-    fn add_node(
+    pub(crate) fn add_node(
         &mut self,
         name: &str,
         address: IpAddr,
@@ -468,17 +470,12 @@ impl Cluster {
     }
 }
 
-fn write_host_files(spec: &ClusterSpec, nodes: &mut Nodes) -> Result<(), SpecError> {
+pub(crate) fn write_host_files(spec: &ClusterSpec, machine: &mut Machine) -> Result<(), SpecError> {
     for (path, text) in &spec.host_files {
-        let parts = fs::path::parts("/", path);
         let file = fs::Node::File(fs::File::new(text.as_bytes(), 0o600));
-        for index in nodes.indices() {
-            let replaced = nodes[index].machine.host_files_mut().put(&parts, file.clone());
-            if !path.starts_with('/')
-                || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_))))
-            {
-                return Err(SpecError::HostFile(path.clone()));
-            }
+        let replaced = machine.host_files_mut().put(&fs::path::parts("/", path), file);
+        if !path.starts_with('/') || matches!(replaced, Err(_) | Ok(Some(fs::Node::Directory(_)))) {
+            return Err(SpecError::HostFile(path.clone()));
         }
     }
     Ok(())

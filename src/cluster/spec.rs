@@ -161,8 +161,8 @@ pub struct Delays {
     pub watch: u64,
     /// Writing to etcd's disk (fsync).
     pub disk: u64,
-    /// The maximum delay before a kube-proxy starts to program an endpoint change; the sync itself
-    /// takes longer the more rules there are.
+    /// The maximum delay before a kube-proxy starts to program an endpoint change, besides its
+    /// `minSyncPeriod`; 0 turns both off. The sync itself takes longer the more rules there are.
     pub proxy: u64,
 }
 
@@ -199,9 +199,9 @@ impl Default for ClusterSpec {
 
 impl Default for Delays {
     /// A quiet data centre with SSDs: half a millisecond of network, one of watch cache, two of
-    /// disk, up to half a second until every kube-proxy has caught up (its `minSyncPeriod` is 1 s).
+    /// disk, and up to 0.2 s until a sync of kube-proxy has taken effect, as measured on v1.34.
     fn default() -> Self {
-        Self { network: 500, watch: 1_000, disk: 2_000, proxy: 500_000 }
+        Self { network: 500, watch: 1_000, disk: 2_000, proxy: 200_000 }
     }
 }
 

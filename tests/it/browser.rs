@@ -88,6 +88,12 @@ fn the_manual_works_in_chromium() {
     assert_passes("web/tests/docs.test.mjs");
 }
 
+#[needs(site)]
+#[test]
+fn a_report_is_accessible_in_chromium() {
+    assert_passes("web/tests/report.test.mjs");
+}
+
 fn assert_passes(script: &str) {
     let mut node = node(script);
     let output = node.env("PODLAB", crate::harness::program()).output().unwrap();

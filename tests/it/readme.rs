@@ -251,14 +251,14 @@ fn the_table_of_subjects_names_what_exists() {
 
 #[slow]
 #[test]
-fn the_readme_has_the_real_account_of_a_failure() {
-    let readme = read_page("README.md");
-    let session = *blocks(&readme, "console").last().unwrap();
+fn the_guide_to_the_lab_has_the_real_report_of_a_failure() {
+    let guide = read_page("docs/guides/lab.md");
+    let session = blocks(&guide, "console")[0];
     let (command, shown) = session.strip_prefix("$ podlab ").unwrap().split_once('\n').unwrap();
 
     let (code, printed) = crate::harness::podlab(tempfile::tempdir().unwrap().path(), command);
 
-    assert!(code == 0 && printed == shown, "put this into README.md:\n{printed}");
+    assert!(code == 0 && printed == shown, "put this into the guide:\n{printed}");
 }
 
 #[test]

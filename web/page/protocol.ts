@@ -10,6 +10,11 @@ export type Arrow = {
   party: Party;
 };
 
+export type AxisLabel = {
+  cell: number;
+  text: string;
+};
+
 export type Bar = {
   figure: string;
   meaning: Meaning;
@@ -77,6 +82,7 @@ export type Card = {
 export type Catalogue = {
   chapters: Chapter[];
   cover: Cover | null;
+  experiments: Entry[];
   found: Entry[] | null;
   next: Next | null;
   paths: Button[];
@@ -414,6 +420,8 @@ export type Key =
   | "repair"
   | "runAgain"
   | "saveRun"
+  | "saveReport"
+  | "editExperiment"
   | "lesson"
   | "describe"
   | "logs"
@@ -446,6 +454,41 @@ export type LabBlock =
   | { kind: "manifest"; text: string }
   | { kind: "chartHeading"; measure: string; title: string }
   | { kind: "bar"; bar: Bar; index: number | null; isChosen: boolean };
+
+export type Lane = {
+  isPod: boolean;
+  name: string;
+  node: string;
+  note: string;
+  pieces: LanePiece[];
+};
+
+export type LaneLook =
+  | "empty"
+  | "served"
+  | "ready"
+  | "stopping"
+  | "waiting"
+  | "full"
+  | "someLost"
+  | "failed"
+  | "steady";
+
+export type LanePiece = {
+  cells: number;
+  label: string;
+  look: LaneLook;
+};
+
+export type Lanes = {
+  chart: TimeChart | null;
+  comparison: ResultTable | null;
+  cursor: number | null;
+  ending: Sentence[];
+  headline: Sentence[];
+  keys: LanePiece[];
+  table: ResultTable | null;
+};
 
 export type LessonFile = {
   file: string;
@@ -679,6 +722,11 @@ export type Response = {
   title: string | null;
 };
 
+export type ResultTable = {
+  headings: string[];
+  rows: Sentence[][];
+};
+
 export type Review = {
   cards: DueCard[];
   start: Button | null;
@@ -862,6 +910,14 @@ export type TimeBar = {
   waysOut: Button[];
 };
 
+export type TimeChart = {
+  cells: number;
+  folds: number[];
+  marks: AxisLabel[];
+  rows: Lane[];
+  ticks: AxisLabel[];
+};
+
 export type TimeLine = {
   name: string;
   periods: Period[];
@@ -889,6 +945,7 @@ export type View =
   | { kind: "picture"; chosen: Chosen | null; figure: Figure }
   | { kind: "branches"; branches: Branch[]; buttons: Button[]; differences: Difference[]; summary: string }
   | { kind: "requests" } & Requests
+  | { kind: "lanes"; clients: Button[]; lanes: Lanes }
   | { kind: "messages" } & Messages
   | { kind: "board" } & Board
   | { kind: "text"; follows: boolean; lines: Run[][] }

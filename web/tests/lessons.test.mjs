@@ -274,6 +274,8 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
       await sees("kubectl");
       await picture(`lab-account-${device}`);
       await page.locator(".card.as-pod", { hasText: "Pending" }).waitFor();
+      await page.locator(".card", { hasText: /shop.*pods.*8/ }).waitFor();
+      if (device === "computer") await page.locator(".card", { hasText: "master-3" }).waitFor();
       assert.ok((await page.evaluate(measureSight)).isPictureWhole);
       await assertAccessible(page);
     }));
@@ -350,7 +352,41 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await picture("programme");
 
     await page.locator(".lab-row.begun", { hasText: "A Service selects no Pod" }).click();
-    await sees("Visitors lost 202 of 302 requests.");
+    await sees("Visitors lost 201 of 302 requests.");
     await assertAccessible(page);
     await picture("programme-earlier");
+  }));
+
+test("an experiment is opened from home, changed, run again, saved and passed on as a link", () =>
+  visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, press, picture }) => {
+    const downloaded = async (button) => {
+      const [download] = await Promise.all([page.waitForEvent("download"), click(button)]);
+      return Buffer.concat(await (await download.createReadStream()).toArray()).toString();
+    };
+    await page.goto(url);
+    await click("Run an experiment");
+    await page.getByRole("link", { name: "Three ways to get SIGTERM" }).click();
+    await page.locator(".lab-row.coming").first().waitFor();
+    while (!(await page.locator(".results table").isVisible())) await page.keyboard.press("Enter", { delay: 200 });
+    await assertAccessible(page);
+    await picture("experiment-end");
+
+    await click(/^edit/);
+    await sees("GNU nano");
+    await picture("experiment-editor");
+    await press(...Array(25).fill("ArrowDown"), "End", "Backspace", "3", "Control+s", "Control+x");
+    await sees("the last run");
+    await picture("experiment-compared");
+    assert.match(await downloaded("save the file"), /replicas: 3/);
+    assert.match(await downloaded("save the report"), /<h1>Three ways/);
+
+    await page.locator(".lane span", { hasText: "Terminating" }).last().click();
+    await page.locator(".card", { hasText: "Terminating" }).waitFor();
+
+    await click("Menu");
+    await page.getByText("Link to this attempt").click();
+    await sees("#attempt=");
+    await page.goto((await page.getByRole("alert").innerText()).split("\n")[1]);
+    await page.reload();
+    assert.match(await downloaded("save the file"), /replicas: 3/);
   }));

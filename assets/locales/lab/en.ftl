@@ -38,7 +38,7 @@ lab-fault = { $fault ->
     *[other] `fault { $fault } { $target }` takes effect.
     }
 lab-undone = You start the repair.
-lab-repaired = It is repaired with `{ $command }`.
+lab-repaired = The repair begins with `{ $command }`.
 lab-command-failed = `{ $command }` fails: { $error }
 lab-script-failed = A command fails: { $error }
 lab-was-off = { $node } has no power.
@@ -154,7 +154,13 @@ lab-served-again = { $is_after_timeout ->
 lab-misrouted = has ready Pods, but its new ports do not lead to them (`targetPort`).
 lab-keeps-claim = stay{ lab-s } Terminating, since the node cannot confirm the stop, and so hold{ lab-s } on to { lab-its } claim.
 lab-placed-in-vain = { lab-is } placed on { $node }, which has no power, and cannot start there.
-lab-killed-late = had a little longer, since the kubelet always leaves 2 s between the signal and SIGKILL.
+lab-killed-late = had a little longer, since the kubelet leaves at least 2 s between the signal and SIGKILL.
+lab-marker-lost = had a test record of podlab's, which is gone when the database answers again.
+lab-marker-kept = still { lab-has } the test record that podlab stored before.
+lab-requests-slow = take { $millis } ms, where they took { $usual } ms before.
+lab-fast-again = are fast again.
+lab-node-joins = join{ lab-s } the cluster.
+lab-new-node-ready = { lab-is } Ready for Pods.
 lab-no-quorum = has { $connected } of its { $voters } members and needs { $quorum }, so kubectl and the controllers can change nothing.
 lab-quorum-holds = still has { $connected } of its { $voters } members, which is a majority.
 lab-no-etcd-leader = has no leader, so every change has to wait.

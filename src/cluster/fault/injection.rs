@@ -10,6 +10,7 @@ use podlab_machine::cri::RegistryState;
 use super::api_fault;
 use crate::fault::target::Targets;
 use crate::fault::{ComponentName, Fault, FaultError};
+use crate::spare_nodes;
 use crate::state::Cluster;
 
 const NO_FREE_BYTES: u64 = 0;
@@ -32,7 +33,10 @@ impl Cluster {
         match fault {
             Fault::NodeDown { node } => self.power_off(node, cause),
             Fault::NodeShutdown { node } => self.shut_down(node, cause),
-            Fault::NodeUp { node } => self.power_on(node),
+            Fault::NodeUp { node } => match spare_nodes::find(self, node).cloned() {
+                Some(pool) => spare_nodes::start(self, &pool),
+                None => self.power_on(node),
+            },
             Fault::EquipmentDown { unit } => {
                 let unit = Targets::of(self).require_hall()?.find_equipment(unit)?;
                 self.change_hall(cause, |hall, _| hall.fail(unit));

@@ -3,6 +3,7 @@
 mod api_fault;
 mod etcd;
 mod injection;
+pub mod opposite;
 mod preview;
 pub mod target;
 

@@ -9,6 +9,7 @@ use crate::fault::{ComponentName, Fault, FaultError};
 use crate::hall::Hall;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Nodes;
+use crate::spare_nodes;
 
 /// The largest quota that etcd recommends.
 const QUOTA_MAX: u64 = 8 << 30;
@@ -17,6 +18,9 @@ impl<'a> Targets<'a> {
     /// Describes what a fault with plain names would affect.
     pub(super) fn preview(self, fault: &Fault) -> Result<String, FaultError> {
         match fault {
+            Fault::NodeUp { node } if spare_nodes::find(self.cluster, node).is_some() => {
+                Ok(node.clone())
+            }
             Fault::NodeDown { node } | Fault::NodeShutdown { node } | Fault::NodeUp { node } => {
                 self.check_machine_exists(node)?;
                 if let (Fault::NodeUp { .. }, Some(hall)) = (fault, self.cluster.hall()) {

@@ -175,7 +175,7 @@ impl Cluster {
             }
             Some(_) => Err(format!("ssh: connect to host {host} port 22: No route to host")),
             None if self.control_plane.find(host).is_some() => Err(format!(
-                "podlab: {host} has no shell in this scenario (controlPlaneNodes: false)"
+                "podlab: {host} has no shell in this scenario, since it is not one of the nodes"
             )),
             None => {
                 Err(format!("ssh: Could not resolve hostname {host}: Name or service not known"))

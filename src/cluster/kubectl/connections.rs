@@ -110,7 +110,13 @@ impl Cluster {
         let cause =
             if is_shown { self.record_command(peer, parent, program, line) } else { parent };
         let session = self.workstation_session(peer);
+        let script = if let Some(Session::Script(number)) = session {
+            self.workstation().script(number)
+        } else {
+            None
+        };
         let is_learners = is_shown
+            && !script.is_some_and(|it| it.is_podlabs)
             && self.is_on_workstation(peer)
             && !session.is_some_and(Session::is_of_scenario);
         let runner = if is_learners { Some(Runner::Learner) } else { self.runner_in_pod(peer) };

@@ -2,7 +2,9 @@
 //! their containers run.
 
 use podlab_client::Component;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
+use podlab_machine::cri::HttpRequest;
+use podlab_network::RoutingDecision;
 use podlab_network::{HaProxy, HttpBalancer, IngressNginx, MetalLb, Traefik};
 
 use crate::index::{AddonIndex, IndexVec};
@@ -20,7 +22,8 @@ struct NetworkAddon {
     placement: Placement,
     program: Program,
     /// Requests routed so far; drives round robin.
-    request_count: usize,
+    /// By upstream. With one count for all, two clients that take turns would each stay with one endpoint.
+    request_counts: SortedMap<String, usize>,
 }
 
 /// The logic that podlab runs for an add-on's container.
@@ -116,15 +119,30 @@ impl NetworkAddons {
     }
 
     /// The number that the next request would get; a trace reads it to predict the endpoint.
-    pub(crate) fn request_count(&self, index: AddonIndex) -> usize {
-        self.processes.get(index).map_or(0, |addon| addon.request_count)
+    pub(crate) fn request_count(&self, index: AddonIndex, request: &HttpRequest) -> usize {
+        let count = self
+            .upstream_of(index, request)
+            .and_then(|it| self.processes[index].request_counts.get(&it));
+        count.copied().unwrap_or(0)
     }
 
     /// Increments the request count and returns its previous value.
-    pub(crate) fn next_request_number(&mut self, index: AddonIndex) -> usize {
-        let Some(addon) = self.processes.get_mut(index) else { return 0 };
-        addon.request_count += 1;
-        addon.request_count - 1
+    pub(crate) fn next_request_number(
+        &mut self,
+        index: AddonIndex,
+        request: &HttpRequest,
+    ) -> usize {
+        let Some(upstream) = self.upstream_of(index, request) else { return 0 };
+        let count = self.processes[index].request_counts.entry(upstream).or_default();
+        std::mem::replace(count, *count + 1)
+    }
+
+    /// Where a rule divides its requests among several, the first stands for all.
+    fn upstream_of(&self, index: AddonIndex, request: &HttpRequest) -> Option<String> {
+        Some(match self.balancer(index)?.route(request, 0) {
+            RoutingDecision::Forward(upstream) => upstream.name,
+            RoutingDecision::Respond { upstream, .. } => upstream,
+        })
     }
 
     pub(crate) fn name_server(&self, index: AddonIndex) -> Option<&NameServer> {
@@ -184,7 +202,7 @@ impl NetworkAddons {
         }
 
         // It is added even if it has failed, because its actor has been given this index.
-        self.processes.push(NetworkAddon { placement, program, request_count: 0 });
+        self.processes.push(NetworkAddon { placement, program, request_counts: SortedMap::new() });
     }
 
     /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and

@@ -13,6 +13,7 @@ use podlab_network::{ConnectionSource, Denial, Direction, Flow, Plugin, Route};
 use crate::control_plane::{ControlPlane, balancer};
 use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
 use crate::networking::Networking;
+use crate::networking::entrances::VISITOR_IP;
 use crate::nodes::Nodes;
 use crate::nodes::node::ClusterNode;
 
@@ -217,6 +218,9 @@ impl Router<'_> {
     /// The node whose kube-proxy rules apply: the sender's own, except that node ports and external
     /// traffic are routed by the addressed node.
     fn routing_node(&self, sender: &Sender, to: SocketAddr) -> Option<Arc<str>> {
+        if sender.ip == Some(VISITOR_IP) {
+            return self.entry_node(to.ip()).or_else(|| self.node_for_visitors());
+        }
         let Some(own) = &sender.node else { return self.entry_node(to.ip()) };
         let network = &self.networking.services;
         let table = network.table();

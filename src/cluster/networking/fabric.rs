@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SortedMap, SortedSet, Stream};
 use podlab_network::{ETHERNET_MTU, Plugin, Policies};
 
-use crate::spec::ClusterSpec;
+use crate::spec::{ClusterSpec, NodePool};
 
 /// Doubles with every retransmission.
 /// Source: RFC 6298, section 2; Linux' `TCP_TIMEOUT_INIT`.
@@ -82,17 +82,20 @@ pub(crate) struct Fabric {
 
 impl Fabric {
     pub(crate) fn new(spec: &ClusterSpec) -> Self {
-        let names = spec
-            .nodes
-            .iter()
-            .filter(|pool| !pool.segment.is_empty())
-            .flat_map(|pool| pool.names().map(|name| (name, pool.segment.clone())));
-        Self {
+        let mut fabric = Self {
             built_in: spec.network.is_none().then_some(Plugin::Flannel),
             mtu: spec.network.as_ref().and_then(|network| network.mtu),
-            segments: names.collect(),
             base_micros: spec.delays.network,
             ..Self::default()
+        };
+        spec.nodes.iter().for_each(|pool| fabric.place(pool));
+        fabric
+    }
+
+    /// Puts the machines of a pool into its segment.
+    pub(crate) fn place(&mut self, pool: &NodePool) {
+        if !pool.segment.is_empty() {
+            self.segments.extend(pool.names().map(|name| (name, pool.segment.clone())));
         }
     }
 
@@ -145,6 +148,7 @@ impl Fabric {
         for machine in machines {
             change(self.links.entry(machine.as_str().into()).or_default());
         }
+        self.links.retain(|_, link| *link != Link::default());
     }
 
     /// Ends the partition and restores every link.

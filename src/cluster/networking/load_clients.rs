@@ -11,6 +11,7 @@ use podlab_network::{Load, LoadSource, LoadSpec, Outcome};
 
 use super::connection_path::{Router, Sender};
 use super::dns::{DnsClient, stub};
+use super::entrances::VISITOR_IP;
 use super::hop::{Hop, Origin};
 use super::request_log::EndedRequest;
 use super::traffic::{Dial, Dialled, Traffic};
@@ -92,6 +93,13 @@ impl LoadClients {
             && !is_closed(connection, sender, traffic.router())
         {
             return send_on(connection, origin, sender, &spec, traffic);
+        }
+        if sender.ip == Some(VISITOR_IP) {
+            let delay = traffic.networking.fabric.base_latency();
+            return match traffic.networking.address_of_entrance(&spec.host) {
+                Some(ip) => self.connect(index, number, ip, traffic),
+                None => traffic.send_result(origin, OutgoingResult::Refused, delay),
+            };
         }
         if let Some(ip) = load.cached_address(traffic.now()) {
             return self.connect(index, number, ip, traffic);
@@ -197,7 +205,7 @@ impl LoadClients {
 }
 
 /// The source of a load client's requests; `None` while its Pod is not running.
-pub(super) fn sender_of(spec: &LoadSpec, router: Router<'_>) -> Option<Sender> {
+pub(crate) fn sender_of(spec: &LoadSpec, router: Router<'_>) -> Option<Sender> {
     match &spec.stand {
         LoadSource::Node(node) if router.is_on(node) => Some(router.sender_on(node)),
         // Visitors outlive a node, or its failure would cost no request at all.
@@ -205,6 +213,9 @@ pub(super) fn sender_of(spec: &LoadSpec, router: Router<'_>) -> Option<Sender> {
             let other = router.nodes.iter().rfind(|other| other.is_on);
             let other = other.filter(|_| router.nodes.find(node).is_some());
             Some(router.sender_on(other.map_or(node, |other| &other.name)))
+        }
+        LoadSource::Outside if router.networking.entrance_of(spec).is_some() => {
+            Some(Sender { ip: Some(VISITOR_IP), ..Sender::external() })
         }
         LoadSource::Outside => Some(Sender::external()),
         LoadSource::Pod(namespace, name) => {

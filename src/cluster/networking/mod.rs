@@ -12,6 +12,7 @@ pub(crate) mod connection_path;
 mod daemon_ports;
 mod dispatch;
 pub(crate) mod dns;
+pub(crate) mod entrances;
 pub(crate) mod fabric;
 pub(crate) mod flannel;
 mod handoff;
@@ -22,6 +23,7 @@ pub(crate) mod load_clients;
 pub(crate) mod outgoing;
 mod ping;
 pub(crate) mod plugins;
+mod pod_delay;
 pub(crate) mod request_log;
 pub(crate) mod reverse_proxy;
 pub(crate) mod traffic;
@@ -51,6 +53,8 @@ pub(crate) struct Networking {
     pub(crate) addons: NetworkAddons,
     flannel: FlannelProblems,
     pub(crate) requests: RequestLog,
+    /// By host name.
+    entrances: SortedMap<Arc<str>, entrances::Entrance>,
 
     /// Decides endpoint choices and packet loss.
     random: Stream,
@@ -70,6 +74,7 @@ impl Networking {
             addons: NetworkAddons::default(),
             flannel: FlannelProblems::new(),
             requests: RequestLog::default(),
+            entrances: SortedMap::new(),
 
             random: seed.stream("traffic"),
         }

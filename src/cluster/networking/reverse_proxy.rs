@@ -65,7 +65,7 @@ impl ReverseProxy {
         traffic: &mut Traffic<'_>,
     ) -> Option<Answer> {
         let addons = &mut traffic.networking.addons;
-        let request_number = addons.next_request_number(addon);
+        let request_number = addons.next_request_number(addon, &request);
         let balancer = addons.balancer(addon)?;
         if request.tls.is_some() && !balancer.accepts_tls(request.port) {
             // A TLS handshake on a plaintext port.

@@ -14,10 +14,10 @@ use podlab_network::Route;
 use podlab_network::load::Connection;
 use podlab_network::proxy::conntrack::TCP_TIMEOUT;
 
-use super::Networking;
 use super::connection_path::{ConnectionPath, PathEnd, Router, Sender};
 use super::handoff::Handoff;
 use super::hop::{Hop, Origin};
+use super::{Networking, pod_delay};
 use crate::control_plane::ControlPlane;
 use crate::control_plane::https::Connection as ApiConnection;
 use crate::index::{ControlPlaneIndex, NodeIndex};
@@ -81,7 +81,12 @@ impl<'a> Traffic<'a> {
         self.handoffs
     }
 
-    pub(super) fn schedule(&mut self, delay: SimDuration, hop: Hop) {
+    pub(super) fn schedule(&mut self, mut delay: SimDuration, hop: Hop) {
+        if let Hop::Arrive { node_index, to, .. } = &hop
+            && let Some(extra) = pod_delay::at(&self.machines.nodes[*node_index], to.ip())
+        {
+            delay += extra;
+        }
         self.machines.timeline.schedule_hop(delay, hop);
     }
 

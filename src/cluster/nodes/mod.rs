@@ -37,6 +37,8 @@ pub(crate) struct Nodes {
     /// Shared with checkpoints: mutable indexing copies a node on its first write.
     all: IndexVec<NodeIndex, Arc<ClusterNode>>,
     by_name: FastMap<Arc<str>, NodeIndex>,
+    /// The machines that have yet to be [added](crate::spare_nodes), each as a pool of one.
+    pub(crate) spares: Arc<Vec<crate::NodePool>>,
 }
 
 impl Nodes {

@@ -142,7 +142,9 @@ impl Tracer<'_> {
         let label =
             sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
 
-        match balancer.route(&request, self.router.networking.addons.request_count(addon_index)) {
+        match balancer
+            .route(&request, self.router.networking.addons.request_count(addon_index, &request))
+        {
             RoutingDecision::Respond { response, reason, .. } if response.status >= 400 => {
                 trace.fail_at(
                     balancer.hop_name(),

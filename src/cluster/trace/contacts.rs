@@ -20,7 +20,7 @@ use crate::nodes::node::ClusterNode;
 use crate::state::Cluster;
 
 /// Of one Pod, so many servers are remembered. The one that was called longest ago gives way.
-const CONTACTS_MAX: usize = 8;
+const CONTACTS_MAX: usize = 24;
 /// A call without an answer after this time counts as failed. Clients wait one second or more.
 const PATIENCE: SimDuration = SimDuration::from_millis(900);
 

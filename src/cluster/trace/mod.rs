@@ -29,7 +29,7 @@ pub use crate::networking::connection_path::{ConnectionPath, PathEnd};
 pub use contacts::{CallResult, Contact, PodContacts, contacts_of};
 pub use last_request::FailedRequest;
 pub use own_request::{OwnRequest, RequestReply, RequestWay, own_request};
-pub use prober::{LookupFailure, Prober, Resolved};
+pub use prober::{LookupFailure, Prober, Resolved, visitor};
 pub use rehearsal::{Call, Rehearsal, rehearse_in_copy};
 pub use report::{Source, Target, Trace, TraceHop, Waypoint};
 

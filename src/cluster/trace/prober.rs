@@ -7,12 +7,14 @@ use podlab_engine::SimDuration;
 use podlab_machine::DnsConfig;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 use podlab_machine::kernel::Sandbox;
-use podlab_network::{Denial, HttpBalancer, QueryResult};
+use podlab_network::{Denial, HttpBalancer, LoadSpec, QueryResult};
 
 use super::report::Source;
 use crate::index::NodeIndex;
 use crate::networking::connection_path::{ConnectionPath, Sender};
 use crate::networking::dns::{Resolver, stub};
+use crate::networking::entrances::VISITOR_IP;
+use crate::networking::load_clients::sender_of;
 use crate::nodes::node::ClusterNode;
 use crate::state::Cluster;
 
@@ -106,6 +108,13 @@ impl Cluster {
     }
 }
 
+/// A client that takes the entrance of a load. `None` for a load that has none.
+#[must_use]
+pub fn visitor<'c>(cluster: &'c Cluster, load: &LoadSpec) -> Option<Prober<'c>> {
+    cluster.networking.entrance_of(load)?;
+    Some(Prober { cluster, sender: sender_of(load, cluster.router())?, sandbox: None, dns: None })
+}
+
 impl<'a> Prober<'a> {
     /// Lets a client that is no Pod resolve names as one in this namespace does.
     #[must_use]
@@ -196,6 +205,9 @@ impl<'a> Prober<'a> {
             return Some(ip);
         }
 
+        if self.sender.ip == Some(VISITOR_IP) {
+            return self.cluster.networking.address_of_entrance(host);
+        }
         if self.dns.is_none() {
             let router = self.cluster.router();
             return router

@@ -45,6 +45,8 @@ pub struct ScriptRun {
     stream_starts: Vec<(LogStream, usize)>,
     exit_code: Option<i32>,
     is_over_limit: bool,
+    /// Whether podlab has written it, even if the learner has asked for it.
+    pub(crate) is_podlabs: bool,
 }
 
 impl ScriptRun {
@@ -124,6 +126,7 @@ impl Cluster {
             stream_starts: Vec::new(),
             exit_code: None,
             is_over_limit: false,
+            is_podlabs: text.starts_with(AS_ADMINISTRATOR),
         };
 
         let now = self.now;

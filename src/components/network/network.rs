@@ -43,8 +43,10 @@ pub struct Network {
     proxy: ProxySpec,
     /// The mode with which each node last started a kube-proxy Pod.
     started_modes: SortedMap<Arc<str>, Mode>,
-    /// The maximum delay before a kube-proxy starts to sync a change.
+    /// The maximum delay of one kube-proxy, from when a sync is due.
     lag: SimDuration,
+    /// When the latest sync was due, or will be.
+    last_sync: Option<SimTime>,
     /// The stop times of kube-proxies that are down; their rules are frozen.
     stopped: SortedMap<Arc<str>, SimTime>,
     affinity: AffinityTable,
@@ -69,6 +71,7 @@ impl Network {
             proxy,
             started_modes: SortedMap::new(),
             lag,
+            last_sync: None,
             stopped: SortedMap::new(),
             affinity: AffinityTable::default(),
         }
@@ -169,7 +172,8 @@ impl Network {
         // Only the times of a version decide when it is programmed, so an empty one will do.
         let service = None;
         let endpoints = Endpoints::default();
-        let at = Version { at: removed.at, service, endpoints, sync: removed.sync }
+        let due_at = self.removed_endpoints.due_at(removed).unwrap_or(removed.at);
+        let at = Version { at: due_at, service, endpoints, sync: removed.sync }
             .programmed_at(node, self.lag);
         self.stopped.get(node).is_none_or(|stopped| at <= *stopped).then_some(at)
     }
@@ -229,30 +233,61 @@ impl Network {
 
     fn on_slice(&mut self, slice: &EndpointSlice, is_deleted: bool, now: SimTime) {
         let Some(change) = self.slice_index.update(slice, is_deleted) else { return };
-        let sync = self.push_version(change.service.clone(), None, now);
+        self.push_version(change.service.clone(), None, now);
         if let Some(newest) = self.table.newest(&change.service) {
-            self.removed_endpoints.record(&change, &newest.endpoints, (now, sync));
+            self.removed_endpoints.record(&change, newest, now);
         }
     }
 
-    /// Adds a version of a Service; `service` is `None` when only its endpoints changed. Returns
-    /// the rule sync time.
+    /// Adds a version of a Service; `service` is `None` when only its endpoints changed.
     fn push_version(
         &mut self,
         name: ServiceName,
         service: Option<Option<Arc<Service>>>,
         now: SimTime,
-    ) -> SimDuration {
+    ) {
+        let at = match (&service, self.table.newest(&name)) {
+            (Some(Some(new)), Some(Version { at, service: Some(old), .. }))
+                if has_same_rules(old, new) =>
+            {
+                now.max(*at)
+            }
+            _ => self.next_sync(now),
+        };
         let service = service
             .unwrap_or_else(|| self.table.newest(&name).and_then(|newest| newest.service.clone()));
         let endpoints = self.slice_index.endpoints(&name);
         let size = RuleSetSize::for_service(service.as_deref(), &endpoints);
         let sync = self.proxy.mode.sync_time(self.rule_set_size(), size);
         // A stopped kube-proxy still routes by an old version, which the table has to keep.
-        let oldest = self.stopped.values().min().copied();
-        self.table.push(name, Version { at: now, service, endpoints, sync }, self.lag, oldest);
-        sync
+        let oldest = self.stopped.values().copied().fold(now, SimTime::min);
+        self.table.push(name, Version { at, service, endpoints, sync }, self.lag, Some(oldest));
     }
+
+    /// kube-proxy syncs a change at once, and then at most once in its `minSyncPeriod`, for all
+    /// Services together. So a rollout's new endpoint is added at once, and the old one is removed a
+    /// second later. Source: `pkg/proxy/runner/bounded_frequency_runner.go`.
+    fn next_sync(&mut self, now: SimTime) -> SimTime {
+        let due_at = match self.last_sync {
+            Some(waiting) if now <= waiting => waiting,
+            // A scenario with `delays.proxy: 0` asks for rules that follow at once.
+            Some(last) if self.lag > SimDuration::ZERO => {
+                now.max(last + self.proxy.mode.min_sync_period())
+            }
+            _ => now,
+        };
+        *self.last_sync.insert(due_at)
+    }
+}
+
+/// A new selector or annotation asks for no sync. Source: `ServiceChangeTracker.Update`.
+fn has_same_rules(old: &Service, new: &Service) -> bool {
+    let [one, other] = [old, new].map(|service| {
+        let mut spec = service.spec.clone()?;
+        spec.selector = None;
+        Some(spec)
+    });
+    one == other && old.status == new.status
 }
 
 fn internal_ips(node: &Node) -> impl Iterator<Item = IpAddr> + '_ {

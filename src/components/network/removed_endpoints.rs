@@ -8,7 +8,7 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime, SortedSet};
 
 use super::endpoint::{Endpoints, SliceChange};
-use super::service_table::ServiceName;
+use super::service_table::{ServiceName, Version};
 
 const HISTORY_MAX: usize = 256;
 
@@ -24,17 +24,19 @@ pub struct RemovedEndpoint {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct RemovedEndpoints(Arc<VecDeque<RemovedEndpoint>>);
+pub(super) struct RemovedEndpoints(Arc<VecDeque<Removal>>);
+
+#[derive(Clone, Debug)]
+struct Removal {
+    endpoint: RemovedEndpoint,
+    /// When the sync is due that takes it out of the rules.
+    due_at: SimTime,
+}
 
 impl RemovedEndpoints {
     /// Records the endpoints that were ready in the changed slice and are no longer ready in any
     /// slice of the Service.
-    pub(super) fn record(
-        &mut self,
-        change: &SliceChange,
-        all: &Endpoints,
-        (at, sync): (SimTime, SimDuration),
-    ) {
+    pub(super) fn record(&mut self, change: &SliceChange, version: &Version, now: SimTime) {
         let ready = change.after.iter().filter(|endpoint| endpoint.is_ready);
         let ready: SortedSet<IpAddr> = ready.map(|endpoint| endpoint.ip).collect();
         let removed = change
@@ -42,23 +44,30 @@ impl RemovedEndpoints {
             .iter()
             .filter(|endpoint| endpoint.is_ready && !ready.contains(&endpoint.ip));
 
-        for removed in removed.filter(|removed| !has_moved(removed.ip, change, all)) {
+        for removed in removed.filter(|removed| !has_moved(removed.ip, change, &version.endpoints))
+        {
             let history = Arc::make_mut(&mut self.0);
             if history.len() == HISTORY_MAX {
                 history.pop_front();
             }
-            history.push_back(RemovedEndpoint {
+            let endpoint = RemovedEndpoint {
                 service: change.service.clone(),
                 pod: Arc::clone(&removed.pod),
-                at,
-                sync,
-            });
+                at: now,
+                sync: version.sync,
+            };
+            history.push_back(Removal { endpoint, due_at: version.at });
         }
     }
 
     /// Oldest first.
     pub(super) fn iter(&self) -> impl Iterator<Item = &RemovedEndpoint> {
-        self.0.iter()
+        self.0.iter().map(|removal| &removal.endpoint)
+    }
+
+    /// `None` for one that is not in the history.
+    pub(super) fn due_at(&self, endpoint: &RemovedEndpoint) -> Option<SimTime> {
+        Some(self.0.iter().rfind(|it| it.endpoint == *endpoint)?.due_at)
     }
 }
 

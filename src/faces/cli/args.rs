@@ -98,6 +98,13 @@ pub struct Run {
     /// Print every Event, also the routine ones and the repeats. JSON always has them all.
     #[arg(long)]
     pub events: bool,
+    /// For an experiment: play its timeline with podlab's protections too, as further variants.
+    #[arg(long, conflicts_with = "until")]
+    pub suggest: bool,
+    /// For an experiment: also write a report, as one page (FILE.html) or as JUnit (FILE.xml). May be
+    /// given twice.
+    #[arg(long, value_name = "FILE")]
+    pub report: Vec<PathBuf>,
     /// How to print.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     pub output: Format,

@@ -80,6 +80,7 @@ mod sh_in_lesson;
 pub mod shot;
 mod signals;
 pub mod sources;
+mod start_folder;
 pub mod terminal;
 pub mod test;
 mod test_clumsy;

@@ -2,6 +2,7 @@
 
 use podlab_model::{Kind, yaml};
 use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::failure::foreign;
 use podlab_scenario::lint::{Finding, Severity};
 use podlab_scenario::load::LoadError;
 
@@ -52,13 +53,21 @@ pub(super) fn of_manifests(file: &str, text: &str) -> Option<Finding> {
     let mut kinds = documents.iter().filter_map(|document| document.value["kind"].as_str());
     let has_objects = kinds
         .any(|kind| matches!(kind, "List" | "Kustomization") || Kind::from_word(kind).is_some());
-    has_objects.then(|| Finding {
+    let (message, hint) = match documents.iter().find_map(|it| foreign::advice(&it.value)) {
+        Some(advice) => ("podlab does not run the files of Chaos Mesh or Litmus", advice),
+        None if has_objects => (
+            "this file has Kubernetes manifests, and no scenario",
+            NextSteps::for_manifests(file).to_string().trim_start().to_owned(),
+        ),
+        None => return None,
+    };
+    Some(Finding {
         severity: Severity::Error,
         file: file.to_owned(),
         line: 1,
         column: 1,
         path: String::new(),
-        message: "this file has Kubernetes manifests, and no scenario".to_owned(),
-        hint: Some(NextSteps::for_manifests(file).to_string().trim_start().to_owned()),
+        message: message.to_owned(),
+        hint: Some(hint),
     })
 }

@@ -31,6 +31,7 @@ use super::next_steps::NextSteps;
 use super::own_folder::{DiskFolder, Selection};
 use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
+use super::start_folder::CurrentFolder;
 use super::terminal::TerminalGuard;
 use super::{
     args, attempt_file, course_folder, environment, killercoda, plain, progress_line, signals,
@@ -155,6 +156,9 @@ fn to_resume(name: &str, scenario: Option<&Scenario>) -> Result<Attempt, Failure
 
 fn run_as_asked(app: &mut App, args: &args::Play, out: &mut dyn Write) -> Result<u8, Failure> {
     computer::download_with(app, Downloads::new(args.fetch).in_background());
+    if args.plain && io::stdin().is_terminal() {
+        computer::save_in(app, Box::new(CurrentFolder));
+    }
     if args.serve {
         app.serve();
     }
@@ -233,6 +237,7 @@ pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
         app.set_motion(Motion::Reduced);
     }
 
+    computer::save_in(app, Box::new(CurrentFolder));
     keyboard::give_to_shell(app);
     progress_line::watch()?;
     signals::catch()?;

@@ -47,6 +47,13 @@ pub(crate) fn run(
         return lab::experiment::run(args, scenario, language.unwrap_or(Language::English), out);
     }
 
+    if args.suggest || !args.report.is_empty() {
+        return Err(Failure::input(format!(
+            "--suggest and --report are for experiments, and {} is run as a lesson; `podlab handout` prints one",
+            scenario.name()
+        )));
+    }
+
     let commands = commands(args, &scenario)?;
     let _progress = out.progress(Doing::Simulating(Language::English))?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;

@@ -14,6 +14,9 @@ use super::Program;
 impl Program {
     pub(super) fn step_builtin(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         let Some(kind) = self.spec.builtin else { return Step::until(None) };
+        if self.is_starting_interpreter() {
+            return Step::until(None);
+        }
         let ctx = &mut GuestContext::new(host, kernel);
 
         // It starts in the first step, because only then has it a process to read its arguments

@@ -3,6 +3,7 @@
 
 mod admission;
 mod builtin_server;
+mod calls;
 mod compat;
 mod control_signal;
 mod data_server;

@@ -16,6 +16,7 @@ use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
+use super::calls::Calls;
 use super::dependency::DependencyCheck;
 use super::pace::Pace;
 use super::prometheus::Monitor;
@@ -66,6 +67,7 @@ pub struct Program {
     /// Set while connecting to the server in the spec's `needs`.
     pub(super) dependency_check: Option<DependencyCheck>,
     pub(super) scripts: Scripts,
+    pub(super) calls: Calls,
     /// Until its first step.
     unread_options: Vec<String>,
     /// Whether it is asked for its version or for help, and its description has no answer.
@@ -75,6 +77,8 @@ pub struct Program {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Stage {
     New,
+    /// It runs out of memory at this time, before it has started.
+    Starving(SimTime),
     Up,
 }
 
@@ -129,6 +133,7 @@ impl Program {
             builtin: None,
             dependency_check: None,
             scripts: Scripts::default(),
+            calls: Calls::default(),
             unread_options: Vec::new(),
             is_asked: false,
         }
@@ -176,6 +181,15 @@ impl Program {
             self.start_dependency_check(host, kernel);
         }
 
+        if let Stage::Starving(end) = self.stage {
+            if kernel.now < end {
+                return Step::until(Some(end));
+            }
+            // Its limit may have been raised meanwhile.
+            ready!(self.update_memory(host, kernel));
+            self.stage = Stage::Up;
+        }
+
         // Nothing is logged or opened before the server that it needs has answered.
         if let Err(step) = self.poll_dependency_check(host, kernel) {
             return step;
@@ -190,6 +204,10 @@ impl Program {
         }
         if self.spec.then_arguments && self.lines_logged == self.spec.log.len() {
             return self.exec_arguments(host, kernel);
+        }
+        if let Some(end) = self.starves_at(host, kernel) {
+            self.stage = Stage::Starving(end);
+            return Step::until(Some(end));
         }
         if self.data.is_some() {
             return self.step_data_server(host, kernel);
@@ -210,6 +228,7 @@ impl Program {
             step => return step,
         };
         let next_of_scripts = self.scripts.advance(host, kernel);
+        let next_of_calls = self.calls.advance(host, kernel);
         let next_growth = ready!(self.update_memory(host, kernel));
 
         self.start_scheduled_exit(host, kernel);
@@ -225,6 +244,7 @@ impl Program {
             next_port,
             next_of_builtin,
             next_of_scripts,
+            next_of_calls,
             next_growth,
             exit_at,
             scheduled_exit,

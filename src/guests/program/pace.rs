@@ -2,12 +2,19 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, SocketId};
+use podlab_machine::guest::GuestContext;
+use podlab_machine::image::spec::BuiltinKind;
 use podlab_machine::image::stand_in;
 use podlab_machine::kernel::bandwidth::{self, Booking, Demand, START_MILLI};
 use podlab_machine::kernel::{HostPid, Kernel};
 
 use super::Program;
 use super::template::Scope;
+
+/// The CPU time until an interpreter runs its first line, and until Python has also imported
+/// `http.server`. Source: measured with Python 3.11.
+const INTERPRETER_COST: SimDuration = SimDuration::from_millis(20);
+const HTTP_SERVER_COST: SimDuration = SimDuration::from_millis(130);
 
 /// Converts between the time since a program began and its age, by which its description goes.
 /// The two are the same unless a limit slows its start.
@@ -94,6 +101,13 @@ impl Program {
             };
         }
 
+        if self.is_interpreter() {
+            let serves =
+                GuestContext::new(host, kernel).argv().iter().any(|it| it == "http.server");
+            let cost = if serves { HTTP_SERVER_COST } else { INTERPRETER_COST };
+            return cost * 1_000 / START_MILLI;
+        }
+
         // A data server or a component begins its work whatever the description says of ports.
         if self.data.is_some() || self.spec.component.is_some() {
             return SimDuration::ZERO;
@@ -109,6 +123,18 @@ impl Program {
     /// Whether it is a stand-in whose ports have to wait for its start.
     pub(super) fn is_starting_stand_in(&self) -> bool {
         self.pace.is_starting && stand_in::is_program(&self.spec)
+    }
+
+    /// Whether it is an interpreter that has yet to get to its script.
+    pub(super) fn is_starting_interpreter(&self) -> bool {
+        self.pace.is_starting && self.is_interpreter()
+    }
+
+    fn is_interpreter(&self) -> bool {
+        matches!(
+            self.spec.builtin,
+            Some(BuiltinKind::Python | BuiltinKind::Node | BuiltinKind::Ruby)
+        )
     }
 
     /// Charges the CPU time of a request, whose response waits until the limit has granted that.

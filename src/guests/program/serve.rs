@@ -102,6 +102,10 @@ impl Program {
             self.scripts.queue(path, socket, request, response.headers);
             return None;
         }
+        if stand_in::is_program(&spec) && self.calls.are_needed_for(request, kernel) {
+            self.calls.queue(socket, response, kernel.now);
+            return None;
+        }
         Some((response, latency))
     }
 

@@ -11,7 +11,24 @@ use super::template::{Scope, fill};
 /// How often growing memory is updated.
 const GROWTH_STEP: SimDuration = SimDuration::from_millis(250);
 
+/// A program takes its memory page by page, the kernel reclaims what it can before it kills, and the
+/// runtime has to notice. So the kubelet may see a container running that has no room to start. The
+/// figure is an estimate: on v1.34, the report of a SIGKILL alone took 0.3 s or more.
+const STARVING_TIME: SimDuration = SimDuration::from_millis(500);
+
 impl Program {
+    /// When it will be killed, if it is starting and its container has no room for that.
+    pub(super) fn starves_at(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
+        if kernel.now > self.started_at {
+            return None;
+        }
+        let limit = kernel.container_of(host)?.config.memory_limit?;
+        if self.memory_usage(host, kernel) <= limit {
+            return None;
+        }
+        Some(kernel.now + STARVING_TIME)
+    }
+
     /// Charges the current memory usage. Returns the next update time, or `Err` after an OOM kill.
     pub(super) fn update_memory(
         &mut self,

@@ -134,6 +134,7 @@ pub enum Action {
     Sandbox,
     NewSandbox,
     OpenLab,
+    ListExperiments,
     /// Take back the last action, by going back in time.
     Undo,
     Redo,
@@ -143,6 +144,8 @@ pub enum Action {
     RunAgain,
     /// Save it as an experiment.
     SaveRun,
+    SaveReport,
+    EditExperiment,
     /// Open the lesson about that failure.
     OpenLesson,
     /// Begin the selected lesson anew.

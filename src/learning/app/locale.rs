@@ -16,14 +16,20 @@ const ENGLISH: &str = include_str!("../../../assets/locales/en.ftl");
 const TRADITIONAL_CHINESE: &str = include_str!("../../../assets/locales/zh-Hant.ftl");
 const SIMPLIFIED_CHINESE: &str = include_str!("../../../assets/locales/zh-Hans.ftl");
 
+type Bundle = FluentBundle<FluentResource>;
+/// Each is parsed once, when it is first needed.
+type ByLanguage = [OnceLock<Bundle>; Language::ALL.len()];
+
+static WORDS: ByLanguage = [const { OnceLock::new() }; _];
+/// Those of *why* and of the lab.
+static FINDINGS: ByLanguage = [const { OnceLock::new() }; _];
+
 /// The texts of one language; missing ones are in English.
 pub struct Locale {
     language: Language,
     /// The language in which lessons are read while podlab's own words are English.
     pub(crate) preferred: LanguageTag,
-    bundles: Vec<FluentBundle<FluentResource>>,
-    /// The findings of *why*. They are many, so they are read when the first is needed.
-    findings: OnceLock<FluentBundle<FluentResource>>,
+    bundles: Vec<&'static Bundle>,
     /// A text that tells which key to press may have a wording for a web page, as `ID-on-page`.
     pub(crate) is_for_page: bool,
 }
@@ -31,12 +37,15 @@ pub struct Locale {
 impl Locale {
     #[must_use]
     pub fn new(language: Language) -> Self {
-        let mut bundles = vec![bundle(language, &[source(language)])];
+        let words = |language: Language| {
+            WORDS[language as usize].get_or_init(|| bundle(language, &[source(language)]))
+        };
+        let mut bundles = vec![words(language)];
         if language != Language::English {
-            bundles.push(bundle(Language::English, &[ENGLISH]));
+            bundles.push(words(Language::English));
         }
         let preferred = LanguageTag::default();
-        Self { language, preferred, bundles, findings: OnceLock::new(), is_for_page: false }
+        Self { language, preferred, bundles, is_for_page: false }
     }
 
     #[must_use]
@@ -77,7 +86,8 @@ impl Locale {
         }
 
         let language = self.language;
-        let bundle = self.findings.get_or_init(|| bundle(language, &finding_sources(language)));
+        let bundle = FINDINGS[language as usize]
+            .get_or_init(|| bundle(language, &finding_sources(language)));
         let pattern = bundle.get_message(message.id).and_then(|message| message.value());
         let pattern = pattern.expect("each examiner tests that its findings have texts");
         bundle.format_pattern(pattern, Some(&args), &mut Vec::new()).into_owned()
@@ -179,7 +189,7 @@ fn finding_sources(language: Language) -> Vec<&'static str> {
     sources.collect()
 }
 
-fn bundle(language: Language, sources: &[&str]) -> FluentBundle<FluentResource> {
+fn bundle(language: Language, sources: &[&str]) -> Bundle {
     let identifier: LanguageIdentifier =
         language.tag().parse().expect("the tags of podlab are valid");
     let mut bundle = FluentBundle::new_concurrent(vec![identifier]);

@@ -32,7 +32,8 @@
 //! | `account` | divides a recording among the failures, and decides what harm is |
 //! | `verdict` | compares an account with an `expect` |
 //! | `watch` `rehearsal` `comparison` | follow one failure; cause it; repeat it with protections |
-//! | `experiment` | `podlab run`: a [`Programme`] records a whole timeline |
+//! | `alone` | measures one workload apart from its neighbours on a node |
+//! | `experiment` | `podlab run`: a [`Programme`] records a whole timeline, and [`variants`] play it again |
 //! | `follower` | the app: it watches the learner's cluster, where any command may begin a failure |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
 //! | [`production`] | `podlab break --all`: four everyday failures on each workload |
@@ -42,6 +43,7 @@
 //! whose `judge` checks generated experiments against kubectl.
 
 mod account;
+mod alone;
 pub mod board;
 mod comparison;
 mod experiment;
@@ -58,7 +60,7 @@ pub use account::{
     Account, ClientCount, Ending, Harm, HarmKind, Measure, Outcome, Unmeasured, whole_seconds,
 };
 pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range, Series};
-pub use experiment::{CommandRun, Item, LiveProgramme, Programme};
+pub use experiment::{CommandRun, Item, LiveProgramme, Programme, suggestions, variants};
 pub use follower::{Difference, Follower, Repairs, RunRow, RunTable, Runs, Trouble};
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};

@@ -8,13 +8,14 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_model::{Meta, ObjectKey};
-use podlab_scenario::failure::{Failure, Plan, Site, Survey, built_in, is_of_application};
-use podlab_scenario::visitors;
-pub use podlab_scenario::visitors::RATE;
+use podlab_scenario::assumptions::visitors;
+pub use podlab_scenario::assumptions::visitors::RATE;
+use podlab_scenario::failure::{Failure, Plan, Site, Survey, Target, built_in, is_of_application};
 
-use crate::account::Account;
+use crate::account::{Account, HarmKind, Outcome};
+use crate::alone::Alone;
 use crate::recorder::{LASTING_KINDS, Recorder};
-use crate::rehearsal::{LabError, Rehearsal};
+use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
 pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
@@ -38,18 +39,49 @@ pub fn try_all(
     path: Option<&str>,
 ) -> [Result<Account, LabError>; 4] {
     let survey = Survey::around(cluster, workload);
-    let visited = survey.first_with_service().map(|site| with_visitors(cluster, site, path));
+    let site = survey.first_with_service();
+    let in_application =
+        site.map_or_else(|| cluster.clone(), |it| with_visitors(cluster, it, path));
+
     let try_one = |failure: &Failure| {
-        let plan = Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0);
-        Rehearsal::new(visited.as_ref().unwrap_or(cluster), &Arc::new(plan)).patient().finish()
+        let plan = Arc::new(Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0));
+        if failure.target != Target::Node {
+            return first_harmful(&in_application, &plan, None);
+        }
+        let mut copy = cluster.clone();
+        let alone = Alone::arrange(&mut copy, &plan.site, path);
+        first_harmful(&copy, &plan, alone.as_ref())
     };
     FAILURES.map(|name| {
         try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))
     })
 }
 
+/// The first account with damage to the workload or its visitors, or else that of the last instant.
+fn first_harmful(
+    cluster: &Cluster,
+    plan: &Arc<Plan>,
+    alone: Option<&Alone>,
+) -> Result<Account, LabError> {
+    let mut rehearsal = Rehearsal::new(cluster, plan).patient();
+    let mut later = INSTANTS[1..].iter();
+    loop {
+        let mut account = rehearsal.finish()?;
+        if let Some(alone) = alone {
+            alone.narrow(&mut account);
+        }
+
+        let is_harmful =
+            account.outcome.damage().any(|it| it.object.is_none() || it.object == account.focus);
+        match later.next() {
+            Some(delay) if !is_harmful => rehearsal = Rehearsal::after(*delay, cluster, plan),
+            _ => return Ok(account),
+        }
+    }
+}
+
 /// A copy of a cluster. If it has no visitors, it gets some: at the entrances of the application if
-/// their requests reach the site, and else at the site's own Service.
+/// their requests reach the site, and else at the outermost Service from which they do.
 #[must_use]
 pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
     let service = site.service_key();
@@ -64,15 +96,51 @@ pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Clus
     if !at_entrances.loads().is_empty() && !site.focus().is_some_and(is_unreached) {
         return at_entrances;
     }
-    let at_site = visited(cluster, service.as_slice(), path);
+    let at_site =
+        visited(cluster, service.map(|it| visitors::front_of(cluster, &it)).as_slice(), path);
     if at_site.loads().is_empty() { at_entrances } else { at_site }
+}
+
+/// The same for a failure that is aimed at no workload. Without an entrance, it gets the visitors of
+/// an experiment.
+#[must_use]
+pub fn with_all_visitors(cluster: &Cluster, path: Option<&str>) -> Cluster {
+    if !cluster.loads().is_empty() {
+        return cluster.clone();
+    }
+    let mut copy = visited(cluster, &visitors::entrances(cluster), path);
+    if copy.loads().is_empty() {
+        visitors::send_to_application(&mut copy, path);
+    }
+    copy
+}
+
+/// The same failure of the same node, with the protections of the workload that it has hit hardest.
+/// `None` if that is the plan's own.
+#[must_use]
+pub fn for_worst_hit(
+    failure: &Failure,
+    cluster: &Cluster,
+    plan: &Plan,
+    outcome: &Outcome,
+) -> Option<Plan> {
+    let outages = outcome.harms.iter().filter(|it| matches!(it.kind, HarmKind::NoReadyPod { .. }));
+    let worst = outages.max_by_key(|it| it.kind.seconds())?;
+    if worst.kind.seconds()? <= outcome.seconds_without_target * 2 {
+        return None;
+    }
+    let survey = Survey::around(cluster, worst.object.as_ref()?);
+    Plan::choices(failure, cluster, &survey, 1).ok()?.into_iter().find(|it| it.is_like(plan))
 }
 
 /// Whether a Service of the application answers a request for this path.
 #[must_use]
 pub fn answers(cluster: &Cluster, path: &str) -> bool {
     visitors::own_services(cluster).chunks(1).any(|service| {
-        visited(cluster, service, Some(path)).loads().iter().any(|it| *it.spec.path == *path)
+        visited(cluster, service, Some(path))
+            .loads()
+            .iter()
+            .any(|it| *it.spec.path == *path && it.total().lost() == 0)
     })
 }
 

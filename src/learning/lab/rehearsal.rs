@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use podlab_cluster::workstation::word_calls;
-use podlab_cluster::{Cluster, Input};
+use podlab_cluster::{Cluster, Input, stand_ins};
 use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::assumptions::markers;
 use podlab_scenario::failure::{Need, Plan, Progress, Protection, Script, Starter};
 use podlab_scenario::words::{Word, answer_fault};
 
@@ -19,12 +20,22 @@ pub(crate) const STEPS_MAX: u64 = 20_000_000;
 const ROLLOUT_TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
 const PREPARATION_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
+/// A copy serves again when it has lost nothing for this long. A request takes 2 s to time out.
+const SERVING_TIME: SimDuration = SimDuration::from_secs(3);
+/// A protection may be the reason why it never does.
+const SERVING_WAIT_MAX: SimDuration = SimDuration::from_secs(3 * 60);
+/// When a failure strikes the copies of one cluster. They divide the 10 s between two heartbeats,
+/// and fall differently between probes and requests.
+pub(crate) const INSTANTS: [SimDuration; 3] =
+    [SimDuration::ZERO, SimDuration::from_millis(3_370), SimDuration::from_millis(6_740)];
+
 /// One failure in one copy. The cluster that it was made from is never changed.
 #[derive(Clone)]
 pub struct Rehearsal {
     copy: Cluster,
     plan: Arc<Plan>,
     phase: Phase,
+    strikes_when_prepared: bool,
     /// A protection that is still to be applied, after the failure.
     cure: Option<Protection>,
     /// When the failure's own repair is still to be started, counted from its beginning.
@@ -43,10 +54,11 @@ pub struct Rehearsal {
 
 #[derive(Clone)]
 enum Phase {
-    /// A protection is being rolled out, or has been.
-    Preparing,
-    /// The failure begins at the next observation.
-    Delaying,
+    /// A protection is being rolled out. With the indices of the loads that were served before.
+    Preparing(Vec<usize>),
+    Prepared,
+    /// The failure begins at the next observation, with this script.
+    Delaying(fn(&Plan) -> Script),
     Watching(Watch),
 }
 
@@ -73,8 +85,22 @@ impl Rehearsal {
     #[must_use]
     pub fn new(cluster: &Cluster, plan: &Arc<Plan>) -> Self {
         let mut rehearsal = Self::in_copy(cluster, plan);
-        rehearsal.strike(Script::to_break(plan));
+        if plan.failure.prepare.is_empty() {
+            rehearsal.strike(Script::to_strike(plan));
+        } else {
+            rehearsal.strikes_when_prepared = true;
+            rehearsal.prepare(Script::to_protect(plan, &plan.failure.prepare));
+        }
         rehearsal
+    }
+
+    /// The same, that much later.
+    pub(crate) fn after(delay: SimDuration, cluster: &Cluster, plan: &Arc<Plan>) -> Self {
+        if delay == SimDuration::ZERO {
+            return Self::new(cluster, plan);
+        }
+        let (phase, observed_next) = (Phase::Delaying(Script::to_break), cluster.now() + delay);
+        Self { phase, observed_next, ..Self::in_copy(cluster, plan) }
     }
 
     /// Watches for two minutes however soon it recovers, since harm may come late.
@@ -88,7 +114,7 @@ impl Rehearsal {
         Self { repair_after, ..self }
     }
 
-    /// It runs until the script has ended, and can then be [struck](Self::striking). It waits
+    /// It runs until it serves again after the script, and can then be [struck](Self::striking). It waits
     /// for late harm as long as that took to come in `baseline`.
     pub(crate) fn preparing(
         cluster: &Cluster,
@@ -99,19 +125,25 @@ impl Rehearsal {
         let calm = baseline.lull.min(PATIENCE) + CALM;
         let mut rehearsal = Self { span: baseline.watched, calm, ..Self::in_copy(cluster, plan) };
         if let Some(script) = script {
-            rehearsal.start(script);
+            rehearsal.prepare(script);
         }
         rehearsal
     }
 
+    fn prepare(&mut self, script: Script) {
+        let served = (0..self.copy.loads().len()).filter(|it| is_served(&self.copy, *it));
+        self.phase = Phase::Preparing(served.collect());
+        self.start(script);
+    }
+
     pub(crate) fn is_prepared(&self) -> bool {
-        matches!(self.phase, Phase::Preparing) && self.scripts.is_empty()
+        matches!(self.phase, Phase::Prepared)
     }
 
     /// A copy in which the failure begins after a delay.
     pub(crate) fn striking(&self, delay: SimDuration, cure: Option<&Protection>) -> Self {
         Self {
-            phase: Phase::Delaying,
+            phase: Phase::Delaying(Script::to_strike),
             cure: cure.cloned(),
             observed_next: self.copy.now() + delay,
             ..self.clone()
@@ -124,7 +156,8 @@ impl Rehearsal {
         Self {
             copy,
             plan: Arc::clone(plan),
-            phase: Phase::Preparing,
+            phase: Phase::Prepared,
+            strikes_when_prepared: false,
             cure: None,
             repair_after: None,
             scripts: Vec::new(),
@@ -233,15 +266,24 @@ impl Rehearsal {
         self.check_scripts()?;
 
         let account = match &mut self.phase {
-            Phase::Delaying => {
+            Phase::Delaying(script) => {
+                let script = *script;
                 self.plan = Arc::new(self.plan.again(&self.copy)?);
-                self.strike(Script::to_strike(&self.plan));
+                self.strike(script(&self.plan));
                 None
             }
-            Phase::Preparing => {
-                self.observed_next = now + PREPARATION_INTERVAL;
+            Phase::Preparing(loads) => {
+                let serves = loads.iter().all(|it| is_served(&self.copy, *it));
+                if self.scripts.is_empty()
+                    && (serves || now.since(self.started_at) >= SERVING_WAIT_MAX)
+                {
+                    self.end_preparation();
+                } else {
+                    self.observed_next = now + PREPARATION_INTERVAL;
+                }
                 None
             }
+            Phase::Prepared => None,
             Phase::Watching(watch) => {
                 watch.observe(&self.copy);
                 self.observed_next = now + watch.interval();
@@ -275,9 +317,21 @@ impl Rehearsal {
         Ok(None)
     }
 
+    /// The rollout may have cost a database its marker.
+    fn end_preparation(&mut self) {
+        if stand_ins::assumed(&self.copy).is_some() {
+            markers::store(&mut self.copy);
+        }
+        self.phase = Phase::Prepared;
+        if self.strikes_when_prepared {
+            self.observed_next = self.copy.now();
+            self.strike(Script::to_strike(&self.plan));
+        }
+    }
+
     /// The workload for whose rollout a preparation has waited in vain.
     fn stuck_workload(&self) -> Option<Arc<str>> {
-        let has_waited = matches!(self.phase, Phase::Preparing)
+        let has_waited = matches!(self.phase, Phase::Preparing(_))
             && self.copy.now().since(self.started_at) >= ROLLOUT_TIMEOUT;
         let key = self.plan.site.workload_key().filter(|_| has_waited)?;
         self.copy.object(&key).filter(|it| !is_rolled_out(it)).map(|_| key.name)
@@ -299,4 +353,8 @@ impl Rehearsal {
         }
         Ok(())
     }
+}
+
+fn is_served(cluster: &Cluster, load: usize) -> bool {
+    cluster.loads()[load].last_failure().is_none_or(|(at, _)| at + SERVING_TIME <= cluster.now())
 }

@@ -15,7 +15,7 @@ use podlab_scenario::failure::{self, Plan, Target};
 use crate::rehearsal::LabError;
 
 /// What an experiment takes over from the scenario in which it was tried.
-const SURROUNDINGS: [&str; 5] = ["cluster", "settle", "images", "behaviours", "load"];
+const SURROUNDINGS: [&str; 6] = ["cluster", "workloads", "settle", "images", "behaviours", "load"];
 const OF_PLACEHOLDERS: &str = "\
 # The values of Secrets have been replaced by placeholders. If a program needs a real one, remove
 # that Secret here, and name your own file for it in `spec.manifests`.

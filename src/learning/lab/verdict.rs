@@ -3,7 +3,7 @@
 use std::fmt;
 
 use podlab_scenario::failure::Plan;
-use podlab_scenario::format::Expectation;
+use podlab_scenario::format::{self, Expectation, Share};
 
 use crate::account::{Account, HarmKind, Outcome, Unmeasured, whole_seconds};
 
@@ -19,6 +19,9 @@ pub struct Verdict {
 pub enum Figure {
     /// As an expectation, it is an upper limit.
     Amount(u64),
+    /// So are these two.
+    Share(Share),
+    Millis(u64),
     Code(i32),
     Flag(bool),
 }
@@ -27,7 +30,9 @@ impl Verdict {
     #[must_use]
     pub fn is_met(&self) -> bool {
         match (self.expected, self.measured) {
-            (Figure::Amount(limit), Ok(Figure::Amount(amount))) => amount <= limit,
+            (Figure::Amount(limit), Ok(Figure::Amount(amount)))
+            | (Figure::Millis(limit), Ok(Figure::Millis(amount))) => amount <= limit,
+            (Figure::Share(limit), Ok(Figure::Share(share))) => share <= limit,
             (expected, measured) => Ok(expected) == measured,
         }
     }
@@ -37,6 +42,8 @@ impl fmt::Display for Figure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Amount(amount) => amount.fmt(formatter),
+            Self::Share(share) => share.fmt(formatter),
+            Self::Millis(millis) => write!(formatter, "{millis} ms"),
             Self::Code(code) => code.fmt(formatter),
             Self::Flag(flag) => flag.fmt(formatter),
         }
@@ -70,8 +77,40 @@ pub(crate) fn judge(
         verdicts.push(verdict);
     };
 
-    add("requestsLost", expected.requests_lost.map(Amount), About::Serving, &|it, limit| {
-        it.requests_lost.against(limit).map(Amount)
+    match expected.requests_lost {
+        Some(format::Amount::Count(count)) => {
+            add("requestsLost", Some(Amount(count)), About::Serving, &|it, limit| {
+                it.requests_lost.against(limit).map(Amount)
+            })
+        }
+        Some(format::Amount::Share(share)) => {
+            add("requestsLost", Some(Figure::Share(share)), About::Serving, &|it, _| {
+                let lost = it.requests_lost.against(share.0 * it.requests_sent / Share::ALL.0)?;
+                Ok(Figure::Share(Share::of(lost, it.requests_sent)))
+            })
+        }
+        None => {}
+    }
+    add(
+        "latencyP99",
+        expected.latency_p99.map(|it| Figure::Millis(it.0.as_millis())),
+        About::Serving,
+        &|it, _| {
+            it.requests_lost
+                .gap
+                .map_or(it.latency_millis.map(Figure::Millis).ok_or(Unmeasured::NoAnswers), Err)
+        },
+    );
+    add("dataLost", expected.data_lost.map(Flag), About::Serving, &|it, _| {
+        if it.has(&HarmKind::DataLost) {
+            Ok(Flag(true))
+        } else if !it.has_data {
+            Err(Unmeasured::NoData)
+        } else if it.seconds_without_pod.still_grows {
+            Err(Unmeasured::Lasts)
+        } else {
+            Ok(Flag(false))
+        }
     });
     add("recovered", expected.recovered.map(Flag), About::Recovery, &|it, _| {
         Ok(Flag(it.recovered_after.is_some()))

@@ -172,11 +172,12 @@ impl Band {
         for plan in plans(source, &ids, &families) {
             groups.push(plan.build(source, &entrances, calls));
         }
-        // A stable sort: what no entrance leads to keeps its order.
+        // Rows follow the way of a request. What nothing leads to keeps its order.
         let routes = || entrances.iter().flat_map(|entrance| &entrance.routes);
         groups.stable_sort_by_key(|group: &Group| {
             let leads_here = |id: &Id| group.services.iter().any(|service| service.id == *id);
-            routes().position(|route| leads_here(&route.service)).unwrap_or(usize::MAX)
+            let route = routes().position(|route| leads_here(&route.service));
+            (route.unwrap_or(usize::MAX), group.services.iter().all(|it| it.clients.is_empty()))
         });
 
         let mut band = Self {

@@ -183,7 +183,8 @@ fn callee(source: &Source<'_>, load: &LoadSpec) -> Callee {
             .find(|it| Service::of(it).is_some_and(|it| has_address(it, &load.host, load.port)));
         return found.map_or(Callee::Unknown, |service| Callee::Service(Id::of(service)));
     }
-    if load.stand == LoadSource::Outside {
+    let entrance = podlab_cluster::entrance_of(source.cluster, load);
+    if load.stand == LoadSource::Outside && entrance.is_none_or(|it| it.ingress.is_some()) {
         return Callee::Unknown;
     }
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use podlab_cluster::Cluster;
-use podlab_cluster::trace::{LookupFailure, PathEnd, Prober, Source as Sender};
+use podlab_cluster::trace::{LookupFailure, PathEnd, Prober, Source as Sender, visitor};
 use podlab_machine::cri::HttpRequest;
 use podlab_model::Kind;
 use podlab_network::{Denial, LoadSource, LoadSpec, Outcome, RoutingDecision, UpstreamError};
@@ -81,7 +81,9 @@ fn prober<'a>(cluster: &'a Cluster, load: &LoadSpec) -> Option<Prober<'a>> {
     let sender = match &load.stand {
         LoadSource::Node(node) => Sender::Node(Arc::clone(node)),
         LoadSource::Pod(namespace, pod) => Sender::Pod(Arc::clone(namespace), Arc::clone(pod)),
-        LoadSource::Outside => return cluster.prober(&Sender::Outside),
+        LoadSource::Outside => {
+            return visitor(cluster, load).or_else(|| cluster.prober(&Sender::Outside));
+        }
     };
     Some(cluster.prober(&sender)?.in_namespace(&load.namespace))
 }

@@ -7,7 +7,8 @@ use crate::load_failure::LoadFailure;
 use crate::origins::{Origins, items, pointer_step, set_ups};
 
 /// The fields that an entry of a timeline and a part of a goal have for a failure.
-const FIELDS: [&str; 4] = ["break", "target", "for", "expect"];
+const FIELDS: [&str; 10] =
+    ["break", "target", "for", "expect", "count", "delay", "every", "times", "addNodes", "check"];
 /// With one of these, an author or a program leaves such a field out on purpose.
 const NULLS: [&str; 4] = ["null", "Null", "NULL", "~"];
 
@@ -15,7 +16,9 @@ pub(crate) fn refuse(document: &Value, origins: &Origins) -> Result<(), LoadFail
     let timelines = set_ups(document).into_iter().map(|it| it + "/timeline");
     let goals = items(document, "/spec/steps").into_iter().map(|it| it + "/goal/parts");
 
-    for entry in timelines.chain(goals).flat_map(|list| items(document, &list)) {
+    for entry in
+        timelines.chain(goals).flat_map(|list| items(document, &list)).chain(["/spec".to_owned()])
+    {
         for field in FIELDS {
             let pointer = format!("{entry}/{field}");
             if document.pointer(&pointer) == Some(&Value::Null) && !says_null(origins, &pointer) {

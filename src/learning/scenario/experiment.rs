@@ -4,6 +4,8 @@
 //! no goal and whose timeline does something, but that keeps the defaults of a lesson.
 //! [`schedule`](crate::schedule) plays the timeline, and the crate `podlab-lab` tells the results.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
 use podlab_cluster::{Addon, Cluster, NetworkSpec, is_system_namespace};
@@ -11,18 +13,14 @@ use podlab_engine::SimDuration;
 use podlab_model::{Meta, Pod};
 use podlab_network::Plugin;
 
+use crate::assumptions::{self, Correction, Mistake, visitors};
 use crate::failure::{Need, built_in};
-use crate::format::{ScenarioFile, ScenarioSpec, Step, TimelineEntry};
-use crate::load_failure::Flaw;
+use crate::format::{ScenarioFile, ScenarioSpec, Step};
 use crate::scenario::Scenario;
 use crate::text::Text;
-use crate::visitors;
+use crate::timeline_rules::excess;
+use crate::{catalog, load};
 
-/// podlab's own limits.
-const ENTRIES_MAX: usize = 100;
-const LENGTH_MAX: SimDuration = SimDuration::from_secs(6 * 3_600);
-/// A run that ended sooner after its last entry would not have seen what that does.
-const AFTERMATH_MIN: SimDuration = SimDuration::from_secs(5);
 /// After the usual time to settle, Pods that are still starting get this much more.
 const START_TIME_MAX: SimDuration = SimDuration::from_secs(180);
 
@@ -59,6 +57,30 @@ pub fn is_experiment(scenario: &Scenario) -> bool {
     is_stepless(scenario) || has_entries && !has_task(spec) && excess(&spec.timeline).is_none()
 }
 
+/// Whether its timeline has results to show: it is an experiment, or a lesson with named failures.
+#[must_use]
+pub fn has_results(scenario: &Scenario) -> bool {
+    let spec = &scenario.format;
+    let has_failure =
+        spec.timeline.iter().any(|it| it.failure.is_some() && !it.at.is_before_arrival);
+    is_experiment(scenario)
+        || has_failure && spec.assessment.is_none() && excess(&spec.timeline).is_none()
+}
+
+/// A text of it that needs no other file. If possible that is the author's, which has comments.
+#[must_use]
+pub fn text_to_edit(scenario: &Scenario) -> String {
+    let mut written =
+        catalog::text_of(scenario.name()).into_iter().chain([&*scenario.origins.lesson.text]);
+    match written.find(|text| load::read("", text).is_ok_and(|it| it.text == scenario.text)) {
+        Some(text) => text.to_owned(),
+        None => format!(
+            "# The files that the experiment names have been copied into this one, with any Secret.\n{}",
+            scenario.text
+        ),
+    }
+}
+
 /// Whether it is a lesson with nothing to solve, such as an introduction. Hints or answers show
 /// that a goal was meant.
 #[must_use]
@@ -75,7 +97,7 @@ pub(crate) fn is_to_solve(scenario: &Scenario) -> bool {
     !is_experiment(scenario) && !is_only_read(scenario)
 }
 
-fn has_task(spec: &ScenarioSpec) -> bool {
+pub(crate) fn has_task(spec: &ScenarioSpec) -> bool {
     spec.pages.is_some()
         || spec.assessment.is_some()
         || spec.steps.iter().any(|step| step.goal.is_some())
@@ -141,7 +163,11 @@ fn is_default_class(object: &Value) -> bool {
 
 impl Defaults {
     /// To be called when the cluster has had its usual time to settle.
-    pub(crate) fn apply(self, cluster: &mut Cluster) {
+    pub(crate) fn apply(
+        self,
+        cluster: &mut Cluster,
+        corrections: &BTreeMap<String, Correction>,
+    ) -> Result<(), Mistake> {
         let is_starting = |pod: &Pod| {
             let is_own = !is_system_namespace(pod.metadata.namespace());
             is_own && pod.is_active() && pod.node().is_some() && !pod.is_ready()
@@ -151,107 +177,10 @@ impl Defaults {
             cluster.run_until(cluster.now() + SimDuration::from_secs(5));
         }
 
+        assumptions::make(cluster, corrections)?;
         if self.has_visitors {
-            visitors::send_to_application(cluster);
+            visitors::send_to_application(cluster, None);
         }
+        Ok(())
     }
-}
-
-/// The first field of the timeline that could have no effect where it stands.
-pub(crate) fn timeline_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
-    let is_experiment = !has_task(spec);
-    let own = flaw_in("/spec/timeline", &spec.timeline, is_experiment);
-    let of_hosts = || {
-        spec.steps.iter().enumerate().find_map(|(index, step)| {
-            let host = step.task.as_ref()?.host.as_ref()?;
-            flaw_in(&format!("/spec/steps/{index}/task/host/timeline"), &host.timeline, false)
-        })
-    };
-
-    // A file with steps and no expectations is simply no experiment beyond the limits.
-    let is_limited = spec.defaults.is_some() || spec.timeline.iter().any(|it| it.expect.is_some());
-    own.or_else(of_hosts)
-        .or_else(|| duration_flaw(spec))
-        .or_else(|| excess(&spec.timeline).filter(|_| is_limited))
-}
-
-fn duration_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
-    let duration = spec.duration?.0;
-    let later = spec.timeline.iter().filter(|entry| !entry.at.is_before_arrival);
-    let last = later.map(|entry| entry.at.span.0 + entry.lasts.unwrap_or_default().0).max();
-
-    let (message, hint) = if has_task(spec) || spec.defaults.is_none() && last.is_none() {
-        (
-            "only an experiment has a duration".to_owned(),
-            "a lesson says how long it takes in `minutes`",
-        )
-    } else if duration > LENGTH_MAX {
-        (format!("an experiment lasts at most {LENGTH_MAX}"), "divide it among several files")
-    } else if let Some(last) = last.filter(|last| duration < *last + AFTERMATH_MIN) {
-        (
-            format!(
-                "the timeline acts until {last}, and has to be watched for {AFTERMATH_MIN} more"
-            ),
-            "`duration` counts from the start, like `at`",
-        )
-    } else {
-        return None;
-    };
-    Some(Flaw { pointer: "/spec/duration".to_owned(), message, hint: Some(hint.to_owned()) })
-}
-
-fn flaw_in(list: &str, timeline: &[TimelineEntry], is_experiment: bool) -> Option<Flaw> {
-    timeline.iter().enumerate().find_map(|(index, entry)| {
-        let flaw = |field: &str, message: &str, hint: &str| {
-            let pointer = format!("{list}/{index}/{field}");
-            Some(Flaw { pointer, message: message.to_owned(), hint: Some(hint.to_owned()) })
-        };
-        let has_others = entry.fault.is_some() || !entry.apply.is_empty() || !entry.run.is_empty();
-        let example = "write it like {at: 10s, break: pending, target: web, for: 30s}";
-
-        match entry {
-            TimelineEntry { failure: Some(_), .. } if has_others => flaw(
-                "break",
-                "an entry with `break` cannot have `fault`, `apply` or `run` too",
-                "give each an entry of its own; they may have the same `at`",
-            ),
-            TimelineEntry { failure: None, target: Some(_), .. } => {
-                flaw("target", "`target` belongs to `break`, which this entry lacks", example)
-            }
-            TimelineEntry { failure: None, lasts: Some(_), .. } => {
-                flaw("for", "`for` belongs to `break`, which this entry lacks", example)
-            }
-            TimelineEntry { expect: None, .. } => None,
-            _ if !is_experiment => flaw(
-                "expect",
-                "only an experiment has expectations, and this is a lesson",
-                "check the cost in a goal, or remove `steps`",
-            ),
-            _ if entry.at.is_before_arrival => flaw(
-                "expect",
-                "nothing is measured before the experiment starts",
-                "give this entry a time without a minus sign",
-            ),
-            _ => None,
-        }
-    })
-}
-
-fn excess(timeline: &[TimelineEntry]) -> Option<Flaw> {
-    let is_late = |entry: &TimelineEntry| {
-        entry.at.span.0 > LENGTH_MAX.saturating_sub(entry.lasts.unwrap_or_default().0)
-            || entry.lasts.is_some_and(|span| span.0 > LENGTH_MAX)
-    };
-    let (pointer, message) = match timeline.iter().position(is_late) {
-        Some(index) => (
-            format!("/spec/timeline/{index}"),
-            format!("the timeline of an experiment lasts at most {LENGTH_MAX}"),
-        ),
-        None if timeline.len() > ENTRIES_MAX => (
-            "/spec/timeline".to_owned(),
-            format!("the timeline of an experiment has at most {ENTRIES_MAX} entries"),
-        ),
-        None => return None,
-    };
-    Some(Flaw { pointer, message, hint: Some("divide it among several files".to_owned()) })
 }

@@ -80,6 +80,14 @@ impl Goals {
         goals
     }
 
+    pub(super) fn compile_checks(&mut self, timeline: &[format::TimelineEntry]) {
+        for (index, entry) in timeline.iter().enumerate() {
+            if let Some(source) = &entry.check {
+                self.compile_expression(&format!("/spec/timeline/{index}/check"), source);
+            }
+        }
+    }
+
     fn compile_parts(&mut self, step: &str, goal: &format::Goal) -> Option<Arc<Expression>> {
         let format::Goal { parts, scoring, .. } = goal;
 

@@ -53,7 +53,6 @@ const GUESSES: &[Guess] = &[
         words: &[
             "pods",
             "deployments",
-            "workloads",
             "apps",
             "services",
             "volumes",

@@ -344,7 +344,8 @@ impl Lesson {
     }
 
     fn advance(&mut self, now: SimTime) -> bool {
-        if !self.awaits_reading() || self.is_skipping() {
+        let is_experiment = crate::experiment::is_stepless(&self.scenario) && self.step().is_some();
+        if !self.awaits_reading() && !is_experiment || self.is_skipping() {
             return false;
         }
         self.complete_step(now);

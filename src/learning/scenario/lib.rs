@@ -10,11 +10,12 @@
 //! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`notes`], [`text`], [`load`](mod@load) with `load_failure` and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
-//! [`timeline`] with [`schedule`], [`experiment`] with [`visitors`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
+//! [`timeline`] with [`schedule`], [`experiment`] with [`assumptions`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
 //! [`assessment`] with [`host`] and [`class_exam`], [`lint`](mod@lint) with `recovery`, [`command`], [`script`], [`run`], [`test`](mod@test),
 //! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`course`], [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
 
 pub mod assessment;
+pub mod assumptions;
 pub mod board;
 mod borrowed_image;
 pub mod bundle;
@@ -53,6 +54,7 @@ mod load_failure;
 pub mod markdown;
 mod mistakes;
 pub mod mutation;
+mod new_nodes;
 pub mod notes;
 mod origins;
 pub mod own_files;
@@ -68,6 +70,8 @@ pub mod schema;
 mod scoring;
 pub mod script;
 pub mod setback;
+mod settings;
+mod setup_command;
 mod shared_runs;
 mod size;
 pub mod snapshot;
@@ -80,10 +84,11 @@ pub mod teaching;
 pub mod test;
 pub mod text;
 pub mod timeline;
+mod timeline_rules;
 mod tries;
 pub mod typed_solution;
 mod unmet;
-pub mod visitors;
+pub mod variant;
 pub mod waiver;
 pub mod words;
 

@@ -24,7 +24,7 @@ use super::paper::Vary;
 use super::scenario::Scenario;
 use super::{
     board, borrowed_image, bundle, empty_values, experiment, exported_manifest, limits, notes,
-    pages, size, spec,
+    pages, size, spec, timeline_rules, variant,
 };
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
@@ -271,7 +271,7 @@ fn scenario(
 }
 
 /// The document with `nodes: 3` written out as one pool of three nodes.
-fn with_node_pools(document: &Value) -> Value {
+pub(crate) fn with_node_pools(document: &Value) -> Value {
     let mut document = document.clone();
     for set_up in set_ups(&document) {
         let nodes = document.pointer_mut(&format!("{set_up}/cluster/nodes"));
@@ -315,7 +315,9 @@ fn complete(name: &str, spec: &mut ScenarioSpec, document: &Value) -> Result<(),
         pages.derive_story(spec);
     }
 
-    if let Some(flaw) = experiment::timeline_flaw(spec) {
+    if let Some(flaw) =
+        timeline_rules::timeline_flaw(spec).or_else(|| variant::flaw(spec, document))
+    {
         return Err(flaw);
     }
 

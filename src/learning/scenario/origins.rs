@@ -18,7 +18,7 @@ pub(crate) struct SourceText {
 
 #[derive(Debug)]
 pub(crate) struct Origins {
-    lesson: SourceText,
+    pub(crate) lesson: SourceText,
     /// By pointer: the values that the lesson's file has elsewhere, or not at all.
     moved: SortedMap<String, Origin>,
 }

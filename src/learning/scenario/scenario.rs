@@ -3,8 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use serde_json::Value;
-
 use podlab_cluster::{Cluster, ClusterSpec, Input, SpecError};
 use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
@@ -26,13 +24,14 @@ use super::size::Size;
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
-use super::{host, prelude};
+use super::{assumptions, catalog, setup_command};
+use super::{host, new_nodes, prelude};
 
 /// How long the control plane gets to come up before the scenario's objects are applied: Raft
 /// elects, leases are taken, nodes register and become Ready.
 const BOOT_TIME: SimDuration = SimDuration::from_secs(25);
-/// How long an object of the scenario may take to be accepted.
-const APPLY_TIME: SimDuration = SimDuration::from_secs(20);
+/// With each seed after 1, an experiment begins this much later within a second.
+const SEED_STEP_MILLIS: u64 = 337;
 /// The first number of kubectl invocations that are the scenario's own and not the learner's.
 const OWN_INVOCATIONS: u64 = podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 
@@ -132,7 +131,11 @@ impl Scenario {
 
     #[must_use]
     pub fn goals(&self) -> &Arc<Goals> {
-        self.goals.get_or_init(|| Arc::new(Goals::compile_with(self.spec(), self.written_steps())))
+        self.goals.get_or_init(|| {
+            let mut goals = Goals::compile_with(self.spec(), self.written_steps());
+            goals.compile_checks(&self.format.timeline);
+            Arc::new(goals)
+        })
     }
 
     /// The steps with all their fields. The scenario of a host has only its own.
@@ -254,9 +257,15 @@ impl Scenario {
 
     /// The failure that an entry of the timeline names with `break`.
     pub(super) fn break_of(&self, entry: usize) -> Option<Break> {
-        let format::TimelineEntry { failure, target, lasts, .. } = self.written_entry(entry)?;
-        let lasts = lasts.map(|span| span.0);
-        Some(Break { failure: failure.clone()?, target: target.clone(), lasts })
+        let entry = self.written_entry(entry)?;
+        Some(Break {
+            failure: entry.failure.clone()?,
+            target: entry.target.clone(),
+            lasts: entry.lasts.map(|span| span.0),
+            count: entry.count,
+            delay: entry.delay.map(|span| span.0),
+            like: None,
+        })
     }
 
     /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
@@ -340,6 +349,7 @@ impl Scenario {
         };
 
         let mut cluster = Cluster::boot(machines, catalogue, Seed(seed), Recording::On)?;
+        podlab_cluster::spare_nodes::provide(&mut cluster, new_nodes::all(&self.format));
         podlab_cluster::workstation::offer_downloads(&mut cluster);
         if let Some(host) = self.own_host() {
             cluster.become_task_host(&host.name, Arc::clone(&self.host_names));
@@ -389,10 +399,17 @@ impl Scenario {
             ));
         }
         cluster.run_until(cluster.now() + BOOT_TIME);
+        if (self.format.defaults.is_some()
+            || [catalog::LAB, catalog::HARDEN].contains(&self.name()))
+            && let Err(error) = assumptions::spread_dns(cluster)
+        {
+            return Some(error);
+        }
 
         // One by one: a later object may need the namespace or the kind that an earlier one adds.
         for (index, object) in self.spec().manifests.iter().enumerate() {
-            if let Some(refusal) = apply(cluster, OWN_INVOCATIONS + index as u64, object) {
+            let (number, text) = (OWN_INVOCATIONS + index as u64, Some(yaml::write(object)));
+            if let Err(refusal) = setup_command::numbered(cluster, number, "apply -f -", text) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
                 return Some(format!(
                     "{place}: {}",
@@ -413,8 +430,19 @@ impl Scenario {
             cluster.submit(Input::StartLoad { load });
         }
         cluster.run_until(cluster.now() + self.spec().settle.0);
-        if let Some(defaults) = self.format.defaults {
-            defaults.apply(cluster);
+        if let Some(defaults) = self.format.defaults
+            && let Err(mistake) = defaults.apply(cluster, &self.format.workloads)
+        {
+            let pointer = format!("/spec/workloads/{}", mistake.workload.replace('/', "~1"));
+            return Some(format!("{}: {}", self.place(&pointer), mistake.message));
+        }
+
+        // Otherwise a failure would fall between the same two requests with every seed.
+        let steps = cluster.seed().0.wrapping_sub(1) % 100;
+        if self.format.defaults.is_some() && steps > 0 {
+            cluster.run_until(
+                cluster.now() + SimDuration::from_millis(steps * SEED_STEP_MILLIS % 1_000),
+            );
         }
         prelude::play(self, cluster).err()
     }
@@ -441,25 +469,6 @@ pub fn with_edits(scenario: Arc<Scenario>) -> Arc<Scenario> {
         host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
         ..edited
     })
-}
-
-/// Applies one object with kubectl; returns the error message if that failed.
-fn apply(cluster: &mut Cluster, invocation: u64, object: &Value) -> Option<String> {
-    let files = Arc::new(BTreeMap::new());
-    let line = "apply -f -".to_owned();
-    cluster.submit(Input::Kubectl { invocation, line, files, stdin: Some(yaml::write(object)) });
-    let end = cluster.now() + APPLY_TIME;
-    while cluster.outcome_of(invocation).is_none() {
-        if cluster.next_at().is_none_or(|at| at > end) {
-            return Some("the API server did not answer in time".to_owned());
-        }
-        cluster.step();
-    }
-
-    // Whatever else is due at this instant happens before the next object is applied.
-    cluster.run_until(cluster.now());
-    let (code, output) = cluster.outcome_of(invocation)?;
-    (code != 0).then(|| output.trim().to_owned())
 }
 
 fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {

@@ -2,24 +2,27 @@
 
 use std::sync::Arc;
 
+use podlab_cluster::fault::opposite;
 use podlab_cluster::{Cluster, Fault, Input};
-use podlab_engine::{SimDuration, Sort};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 
 use crate::experiment::is_experiment;
 use crate::failure::{Break, PlanError, TimedFailure};
-use crate::fault_syntax;
-use crate::format::Expectation;
+use crate::format::{Duration, Expectation};
 use crate::lesson::Lesson;
 use crate::scenario::Scenario;
 use crate::spec::TimelineEntry;
 pub use crate::timeline::CommandResult;
 use crate::timeline::{TimelineWatch, inputs_of};
+use crate::{fault_syntax, new_nodes};
 
 /// An entry of the timeline that is due after the arrival.
 #[derive(Clone, Debug)]
 pub struct Cue {
     /// Its index in the file's timeline.
     pub entry: usize,
+    /// From this its scripts get their numbers. Those of repeats follow the file's entries.
+    slot: usize,
     pub at: SimDuration,
     pub deed: Deed,
     pub expect: Option<Expectation>,
@@ -34,6 +37,10 @@ pub enum Deed {
     Fault(Fault),
     /// Commands, manifests, or a fault that mends something. Each is given as a command.
     Change(Vec<String>),
+    /// With their names.
+    AddNodes(Vec<String>),
+    /// An expression that has to be true.
+    Check(String),
 }
 
 #[derive(Clone)]
@@ -42,6 +49,16 @@ pub struct Schedule {
     cues: Arc<[Cue]>,
     /// One for each cue that has been due.
     begun: Vec<Begun>,
+    /// By the index of the cue.
+    mends: SortedMap<usize, Mend>,
+}
+
+/// The fault with which `for` ends another.
+#[derive(Clone, Debug)]
+pub struct Mend {
+    pub at: SimTime,
+    pub fault: Fault,
+    pub is_done: bool,
 }
 
 #[derive(Clone)]
@@ -56,14 +73,35 @@ enum Begun {
 pub fn cues(scenario: &Scenario) -> Vec<Cue> {
     let entries = scenario.spec().timeline.iter().enumerate();
     let later = entries.filter(|(index, _)| !scenario.is_early(*index));
-    let mut cues = Vec::from_iter(later.map(|(index, entry)| Cue {
-        entry: index,
-        at: entry.at.0,
-        deed: Deed::of(entry, index, scenario),
-        commands: commands_of(entry),
-        expect: scenario.written_entry(index).and_then(|it| it.expect),
-    }));
+    let (mut cues, mut slots) = (Vec::new(), scenario.spec().timeline.len()..);
+    let machines = new_nodes::by_entry(&scenario.format);
+
+    for (index, entry) in later {
+        let written = scenario.written_entry(index);
+        let (every, times) =
+            written.and_then(|it| it.every.zip(it.times)).unwrap_or((Duration::default(), 1));
+        let mut batches = machines.get(&index).map(|all| all.chunks(all.len() / times as usize));
+        for (turn, slot) in (0..u64::from(times)).zip([index].into_iter().chain(&mut slots)) {
+            cues.push(Cue {
+                entry: index,
+                slot,
+                at: entry.at.0 + every.0 * turn,
+                deed: match batches.as_mut().and_then(Iterator::next) {
+                    Some(batch) => Deed::AddNodes(batch.iter().map(|it| it.name.clone()).collect()),
+                    None => Deed::of(entry, index, scenario),
+                },
+                commands: commands_of(entry),
+                expect: written.and_then(|it| it.expect),
+            });
+        }
+    }
+
     cues.stable_sort_by_key(|cue| cue.at);
+    for (index, cue) in cues.iter_mut().enumerate() {
+        if let Deed::Break(wanted) = &mut cue.deed {
+            wanted.like = scenario.format.strikes.get(&index).cloned();
+        }
+    }
     cues
 }
 
@@ -71,6 +109,9 @@ impl Deed {
     fn of(entry: &TimelineEntry, index: usize, scenario: &Scenario) -> Self {
         if let Some(wanted) = scenario.break_of(index) {
             return Self::Break(wanted);
+        }
+        if let Some(source) = scenario.written_entry(index).and_then(|it| it.check.clone()) {
+            return Self::Check(source);
         }
 
         // Before there was `break`, an entry named a failure with the word `fault`.
@@ -81,7 +122,7 @@ impl Deed {
             (None, Some(words)) => {
                 let (failure, target) = words.split_once(' ').unwrap_or((words, ""));
                 let target = (!target.is_empty()).then(|| target.trim().to_owned());
-                Self::Break(Break { failure: failure.to_owned(), target, lasts: None })
+                Self::Break(Break { failure: failure.to_owned(), target, ..Break::default() })
             }
             _ => Self::Change(commands_of(entry)),
         }
@@ -121,7 +162,7 @@ fn commands_of(entry: &TimelineEntry) -> Vec<String> {
 
 impl Schedule {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        Self { cues: cues(scenario).into(), begun: Vec::new() }
+        Self { cues: cues(scenario).into(), begun: Vec::new(), mends: SortedMap::new() }
     }
 
     #[must_use]
@@ -156,12 +197,16 @@ impl Schedule {
             _ => None,
         });
         let mut inputs = Vec::from_iter(repairs);
+        for mend in self.mends.values_mut().filter(|it| !it.is_done && it.at <= cluster.now()) {
+            (mend.at, mend.is_done) = (cluster.now(), true);
+            inputs.push(Input::Fault(mend.fault.clone()));
+        }
 
         for index in self.begun.len()..self.count_due(since_arrival) {
             let cue = &self.cues[index];
             self.begun.push(match &cue.deed {
                 Deed::Break(wanted) => {
-                    match TimedFailure::begin(wanted, cue.entry, scenario, cluster) {
+                    match TimedFailure::begin(wanted, cue.slot, scenario, cluster) {
                         Ok((failure, input)) => {
                             inputs.push(input);
                             Begun::Failure(failure)
@@ -169,9 +214,26 @@ impl Schedule {
                         Err(error) => Begun::Impossible(error),
                     }
                 }
+                Deed::AddNodes(names) => {
+                    inputs.extend(
+                        names.iter().map(|it| Input::Fault(Fault::NodeUp { node: it.clone() })),
+                    );
+                    Begun::Inputs(TimelineWatch::default())
+                }
+                Deed::Check(_) => Begun::Inputs(TimelineWatch::default()),
                 Deed::Fault(_) | Deed::Change(_) => {
                     let entry = &scenario.spec().timeline[cue.entry];
-                    let own = inputs_of(entry, cue.entry as u64, scenario);
+                    if let Some(lasts) = scenario.written_entry(cue.entry).and_then(|it| it.lasts)
+                        && let Some(fault) =
+                            entry.fault.as_ref().and_then(|it| opposite::in_cluster(it, cluster))
+                    {
+                        self.mends.insert(
+                            index,
+                            Mend { at: cluster.now() + lasts.0, fault, is_done: false },
+                        );
+                    }
+
+                    let own = inputs_of(entry, cue.slot as u64, scenario);
                     let watch = TimelineWatch::of(&own, cluster);
                     inputs.extend(own);
                     Begun::Inputs(watch)
@@ -186,6 +248,12 @@ impl Schedule {
     pub fn failure(&self, cue: usize) -> Option<&TimedFailure> {
         let Begun::Failure(failure) = self.begun.get(cue)? else { return None };
         Some(failure)
+    }
+
+    /// `None` unless the cue is a fault with `for` that has begun.
+    #[must_use]
+    pub fn mend(&self, cue: usize) -> Option<&Mend> {
+        self.mends.get(&cue)
     }
 
     /// Why a cue has had no effect: its failure is impossible here, or a command of it has failed.

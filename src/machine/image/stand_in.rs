@@ -36,7 +36,7 @@ const QUESTIONS: [&str; 7] = ["--version", "-version", "-v", "-V", "--help", "-h
 /// How many characters of a command a note quotes.
 const SHOWN_MAX: usize = 60;
 /// The path of a stand-in's program.
-const PROGRAM: &str = "/stand-in";
+pub const PROGRAM: &str = "/stand-in";
 /// The path of a stand-in that was told of no port.
 const ANY_PORT: &str = "/stand-in/any-port";
 
@@ -234,7 +234,7 @@ pub(crate) fn refusing(program: &str) -> ProgramSpec {
     failing(&note, 127)
 }
 
-pub(super) fn failing(note: &str, code: u8) -> ProgramSpec {
+pub(crate) fn failing(note: &str, code: u8) -> ProgramSpec {
     ProgramSpec { log: vec![remark(note)], ends: Some(end("0s", code)), ..ProgramSpec::default() }
 }
 

@@ -73,6 +73,7 @@ pub struct Shared {
     pub(crate) file_locks: VecMap<HostPid, ResolvedPath>,
     /// When the work of each request that waits for CPU is done; `None` if it never is.
     pub(crate) held_responses: VecMap<SocketId, Option<SimTime>>,
+    pub(crate) conducts: Option<Arc<[crate::runtime::stand_in::Conduct]>>,
     pub(crate) network: HostNetwork,
     pub(crate) restrictions: Restrictions,
     /// About how many bytes the processes can have stored since the machine was last measured.
@@ -110,6 +111,7 @@ impl Shared {
             removed_containers: Vec::new(),
             host_ports: BTreeMap::new(),
             file_locks: VecMap::new(),
+            conducts: None,
             held_responses: VecMap::new(),
             network: HostNetwork::default(),
             restrictions: Restrictions::default(),

@@ -8,7 +8,9 @@ use podlab::scenario::Scenario;
 use podlab::tui::screenshot::{Keys, run_keys};
 use podlab::tui::theme::Theme;
 use podlab::tui::{App, picture};
+use podlab_app::state::preferences::Keyboard;
 use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
+use podlab_tui::screenshot::run_keys_on;
 
 pub(crate) fn at_home() -> App {
     app_with(None)
@@ -43,7 +45,12 @@ pub(crate) fn keys_in(attempt: &str) -> String {
     String::from_utf8(keys).unwrap()
 }
 
-/// Returns the screen afterwards, at 80×24.
+/// Returns the screen afterwards, at 80×24. Letters go to the shell, and podlab's keys follow `?`.
+pub(crate) fn as_learner(app: &mut App, keys: &str) -> String {
+    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), (80, 24)))
+}
+
+/// The same with the keyboard of scripts, on which keys go to the view.
 pub(crate) fn press(app: &mut App, keys: &str) -> String {
     picture::text(&run_keys(app, Keys::parse(keys).unwrap(), (80, 24)))
 }

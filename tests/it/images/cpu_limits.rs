@@ -45,7 +45,7 @@ fn a_request_waits_under_a_tight_limit_and_not_under_a_generous_one() {
         for pod in none tight generous; do ask $pod; done
         throttled tight; throttled generous"), @"
     none: 200 after 0.021229
-    tight: 200 after 0.119693
+    tight: 200 after 0.129693
     generous: 200 after 0.020100
     tight: nr_throttled 27
     generous: nr_throttled 0
@@ -60,9 +60,9 @@ fn a_start_takes_longer_under_a_tight_limit() {
     spring-0 opens after 9 s
     spring-500m opens after 9 s
     spring-100m opens after 23 s
-    01:37 Starting Application
-    01:44 Tomcat initialized
-    01:56 Tomcat started
+    01:38 Starting Application
+    01:45 Tomcat initialized
+    01:57 Tomcat started
     ");
 }
 
@@ -104,7 +104,7 @@ fn a_server_with_code_of_its_own_waits_too() {
             k exec client -- sh -c "for i in \$(seq 30); do curl -so /dev/null -w '%{time_total}\n' $(url $pod 80) & done; wait" | sort | tail -1
         done"#), @"
     0.002229
-    0.735162
+    0.745162
     ");
 }
 
@@ -113,22 +113,22 @@ fn a_server_with_code_of_its_own_waits_too() {
 fn an_overloaded_server_fails_its_http_probe_but_not_its_tcp_probe_and_recovers() {
     assert_snapshot!(play(r#"
         start http podlab/web 10m 'readinessProbe: {httpGet: {path: /healthz, port: 8080}}'
-        start tcp podlab/web 10m 'readinessProbe: {tcpSocket: {port: 8080}}'; sleep 20
+        start tcp podlab/web 10m 'readinessProbe: {tcpSocket: {port: 8080}}'; sleep 30
         k get pods http tcp
         k exec client -- sh -c "for i in \$(seq 400); do curl -sm 2 $(url http) & curl -sm 2 $(url tcp) & sleep 0.1; done" > /dev/null
         k get pods http tcp
         k get events -o custom-columns=:.message --field-selector reason=Unhealthy | grep -o 'context deadline exceeded' | uniq
         sleep 60; k get pods http tcp"#), @"
     NAME   READY   STATUS    RESTARTS   AGE
-    http   1/1     Running   0          20s
-    tcp    1/1     Running   0          20s
+    http   1/1     Running   0          30s
+    tcp    1/1     Running   0          30s
     NAME   READY   STATUS    RESTARTS   AGE
-    http   0/1     Running   0          60s
-    tcp    1/1     Running   0          60s
+    http   0/1     Running   0          70s
+    tcp    1/1     Running   0          70s
     context deadline exceeded
     NAME   READY   STATUS    RESTARTS   AGE
-    http   1/1     Running   0          2m
-    tcp    1/1     Running   0          2m
+    http   1/1     Running   0          2m10s
+    tcp    1/1     Running   0          2m10s
     ");
 }
 
@@ -153,8 +153,8 @@ fn in_the_lab_the_losses_and_the_metrics_agree() {
     assert_snapshot!(table, @"
     limit 0: 0% lost, top 49m, cpu.stat 48m, throttled in 0% of the periods
     limit 500m: 0% lost, top 49m, cpu.stat 48m, throttled in 0% of the periods
-    limit 30m: 30% lost, top 30m, cpu.stat 30m, throttled in 100% of the periods
-    limit 10m: 100% lost, top 10m, cpu.stat 12m, throttled in 100% of the periods
+    limit 30m: 40% lost, top 30m, cpu.stat 32m, throttled in 100% of the periods
+    limit 10m: 98% lost, top 10m, cpu.stat 10m, throttled in 100% of the periods
     ");
 }
 
@@ -165,10 +165,10 @@ fn constant_usage_above_the_limit_is_throttled_in_every_period() {
     assert_eq!(sh(&mut cluster, &format!("{TOOLS}{start}")), "pod/hog condition met\n");
     wait(&mut cluster, 10);
     assert_snapshot!(sh(&mut cluster, "k exec hog -- grep -v '^user\\|^system' /sys/fs/cgroup/cpu.stat"), @"
-    usage_usec 2021160
-    nr_periods 102
-    nr_throttled 100
-    throttled_usec 8000000
+    usage_usec 2149160
+    nr_periods 108
+    nr_throttled 107
+    throttled_usec 8560000
     ");
 }
 

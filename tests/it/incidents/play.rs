@@ -20,8 +20,8 @@ fn podlab_test_shows_the_proof_of_an_incident() {
       ok    cure  once they are undone, every user is served again
       ok    lint  1 warning; `podlab lint` shows what is not written yet
       ok    unsolved while nothing is done  still unsolved after 5m0s
-      ok    solution undo-the-mistakes  solved in 43s
-      ok    same seed, same history  908 events
+      ok    solution undo-the-mistakes  solved in 50s
+      ok    same seed, same history  917 events
     1 scenario, all pass
     "#);
     assert_eq!(code, 0);

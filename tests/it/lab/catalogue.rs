@@ -44,6 +44,7 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "certificates-expired" => &["certificate has expired"],
         "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" | "rack-down"
         | "zone-down" => &["marked NotReady"],
+        "slow" => &["ms, where they took", "Visitors have lost"],
         "drain" => &["is evicted.", "are evicted."],
         "disk-full" => &["DiskPressure"],
         other => panic!("{other} has no symptom in this test"),

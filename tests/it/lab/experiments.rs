@@ -49,6 +49,29 @@ fn the_readme_shows_an_experiment_with_its_real_output() {
     assert!(code == 1 && output == example(readme, "$ podlab run shop.yaml\n"), "{output}");
 }
 
+/// A line with `…` stands for lines that the guide leaves out.
+#[slow]
+#[test]
+fn the_guide_answers_its_questions_with_real_output() {
+    let guide = include_str!("../../../docs/guides/experiments.md");
+    let blocks = |start| {
+        guide
+            .split(start)
+            .skip(1)
+            .map(|rest: &str| rest.split_once("```").unwrap().0.split_once('\n').unwrap())
+    };
+    let folder = tempfile::tempdir().unwrap();
+    for (name, text) in blocks("```yaml\n# ") {
+        std::fs::write(folder.path().join(name), text).unwrap();
+    }
+
+    assert_eq!(blocks("$ podlab ").count(), 4);
+    for (command, shown) in blocks("$ podlab ") {
+        let output = podlab(folder.path(), command).1;
+        assert!(shown.split("…\n").all(|part| output.contains(part)), "{output}");
+    }
+}
+
 #[test]
 fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     let folder = tempfile::tempdir().unwrap();
@@ -58,10 +81,6 @@ fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     for name in catalog::experiment_names() {
         let (code, output) = podlab(folder.path(), &format!("run {name}"));
         assert!(code == 0 && listed.contains(name), "{output}");
-        if name == "pod-shutdown" {
-            let guide = include_str!("../../../docs/guides/experiments.md");
-            assert!(output.contains(example(guide, "2 A Pod gets SIGTERM\n")), "{output}");
-        }
         insta::assert_snapshot!(name, output);
     }
 }
@@ -370,5 +389,18 @@ fn a_number_that_would_take_hours_is_refused_when_the_file_is_read() {
 
         let error = podlab_scenario::load("day.yaml", &experiment(spec)).err();
         assert!(error.is_some_and(|it| it.line == 5 && it.message.contains(limit)), "{spec}");
+    }
+}
+
+#[slow]
+#[test]
+fn the_handout_has_the_failures_and_only_the_teachers_has_the_report() {
+    let folder = tempfile::tempdir().unwrap();
+    for (option, has_report) in [("", false), (" --teacher", true)] {
+        let (code, output) =
+            podlab(folder.path(), &format!("handout pod-shutdown -o page.html{option}"));
+        let page = std::fs::read_to_string(folder.path().join("page.html")).expect(&output);
+        assert!(code == 0 && page.matches("A Pod gets SIGTERM").count() == 3, "{page}");
+        assert_eq!(page.contains("SIGKILL after 20 s"), has_report);
     }
 }

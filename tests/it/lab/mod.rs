@@ -1,6 +1,7 @@
 //! The lab: its failures, their accounts, `podlab break` and experiments. Its screens are tested in `podlab-tui`.
 
 mod accounts;
+mod assumptions;
 mod board;
 mod catalogue;
 mod command;
@@ -9,6 +10,8 @@ mod experiments;
 mod judge;
 mod overlap;
 mod own_applications;
+mod questions;
+mod report_files;
 mod results;
 mod traffic_spike;
 

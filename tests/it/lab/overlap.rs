@@ -154,7 +154,7 @@ fn an_account_mentions_what_later_failures_lose_and_is_otherwise_the_same() {
         first_of(", {at: 5s, break: no-endpoints, for: 5s}, {at: 6s, break: sigterm}"),
         first_of("").replace(
             "It cost none of the visitors' 302 requests.",
-            "Meanwhile 46 requests were lost that are counted for something else."
+            "Meanwhile visitors lost 50 more, for which something else is charged."
         )
     );
 }

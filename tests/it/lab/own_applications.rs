@@ -45,7 +45,7 @@ metadata: {name: web, namespace: booking}
 spec: {rules: [{http: {paths: [{path: /api, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}}]}
 ";
     assert!(
-        broken("no-endpoints --from", &(API.to_owned() + ingress)).contains("web.booking/api ")
+        broken("no-endpoints --from", &(API.to_owned() + ingress)).contains("/api from outside")
     );
     assert!(broken("wrong-port --path /api/rooms --from", API).contains("web.booking/api/rooms "));
 
@@ -102,6 +102,8 @@ fn the_strategy_recreate_is_named_and_a_symptom_that_does_not_appear_is_the_resu
     let site = deployment("site", "strategy: {type: Recreate}", "image: ghcr.io/acme/site:1");
     assert!(broken("rollout --from", &site).contains("Recreate`"));
 
+    // With this, the shell is not PID 1 and ends on the signal.
+    let site = site.replace("{containers:", "{shareProcessNamespace: true, containers:");
     let output = broken("sigterm-ignored --from", &site);
     assert!(output.contains("The symptom did not appear"), "{output}");
 }
@@ -208,4 +210,25 @@ fn nslookup_takes_a_service_named_like_a_record_type_for_a_name() {
     let run = "{timeline: [{at: 0s, run: [kubectl run c --image=busybox:1.36 --rm -i --restart=Never -- nslookup a]}]}";
     let text = with_two_servers("exec nginx -g 'daemon off;'", run, "run a.yaml");
     assert!(text.contains("a.default.svc.cluster.local"), "{text}");
+}
+
+#[slow]
+#[test]
+fn a_database_that_the_kubelet_evicts_is_said_to_be_evicted_and_to_lose_its_data() {
+    let output =
+        broken("disk-full db --from", &deployment("db", "replicas: 1", "image: rabbitmq:4"));
+    assert!(
+        output.contains("as Evicted") && output.contains("The data of db is lost."),
+        "{output}"
+    );
+}
+
+#[slow]
+#[test]
+fn the_protections_against_a_dead_node_are_those_of_the_workload_that_it_hits_hardest() {
+    let api = deployment("api", "replicas: 3", "image: nginx");
+    let shop = deployment("shop", "replicas: 1", "image: nginx")
+        .replace("{containers:", "{nodeSelector: {kubernetes.io/hostname: node-2}, containers:");
+    let output = broken("node-down node/node-2 --from", &format!("{api}---\n{shop}"));
+    assert!(output.contains("all rows count shop alone"), "{output}");
 }

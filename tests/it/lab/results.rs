@@ -11,7 +11,7 @@ use crate::harness::{podlab, program, slow};
 
 /// Requires the exit code, and the phrases in this order. Returns the output in one line.
 #[track_caller]
-fn tells(text: &str, code: i32, phrases: &[&str]) -> String {
+pub(super) fn tells(text: &str, code: i32, phrases: &[&str]) -> String {
     let (own_code, output) = run(text, "");
     assert_eq!(own_code, code, "{output}");
 
@@ -87,7 +87,7 @@ fn a_release_that_crashes_after_forty_seconds_is_charged_with_that() {
 #[slow]
 #[test]
 fn requests_count_when_they_end_however_long_they_take() {
-    tells(&case("open-requests-are-not-counted"), 1, &["but measured 20."]);
+    tells(&case("open-requests-are-not-counted"), 1, &["but measured 21."]);
     let text = tells(&case("patient-visitors-are-no-visitors"), 0, &["and measured 0."]);
     assert!(!text.contains("time out"), "{text}");
 }
@@ -239,4 +239,56 @@ fn a_sidecar_is_told_to_stop_after_the_main_container_has_exited() {
         0,
         &["logs `done`", "SIGTERM in the container side", "logs `bye`"],
     );
+}
+
+#[slow]
+#[test]
+fn a_sigkill_that_comes_after_the_grace_period_is_explained() {
+    tells(&case("hook-uses-the-grace-period"), 0, &["0:08", "SIGKILL", "leaves at least 2 s"]);
+}
+
+#[slow]
+#[test]
+fn a_dead_registry_is_not_called_harmless_when_a_deleted_pod_waits_for_it() {
+    for repair in ["for: 30s,", ""] {
+        let spec = format!(
+            "duration: 90s
+  timeline:
+  - {{at: 1s, fault: {{kind: RegistryDown}}, {repair} expect: {{requestsLost: 0}}}}
+  - {{at: 5s, break: sigterm, target: web, count: 100%}}"
+        );
+        tells(&experiment(&spec), 1, &["something else did the same harm", "ImagePullBackOff"]);
+    }
+}
+
+#[slow]
+#[test]
+fn a_workload_that_waits_at_zero_replicas_is_not_broken() {
+    let spec = "duration: 20s
+  timeline:
+  - {at: -5s, run: [kubectl create deployment batch --image=nginx --replicas=0]}
+  - {at: 1s, run: [kubectl scale deployment batch --replicas=1]}";
+    let text = tells(&experiment(spec), 0, &["deployment/batch 0 of 0 ready"]);
+    assert!(!text.contains("Broken from the start"), "{text}");
+}
+
+#[slow]
+#[test]
+fn other_seeds_expose_a_run_that_has_lost_no_request_by_luck() {
+    let spec = "duration: 15s\n  timeline: [{at: 1s, break: sigterm, expect: {requestsLost: 0}}]";
+    let text = experiment(spec).replace("  template:", "  replicas: 2\n  template:");
+    let (code, output) = podlab(folder_with("day.yaml", &text).path(), "test day.yaml --seeds 8");
+    assert!(code == 1 && output.contains("but measured 1"), "{output}");
+}
+
+#[slow]
+#[test]
+fn a_read_during_the_election_of_etcd_waits_for_the_new_leader() {
+    let spec = "duration: 30s
+  cluster: {controlPlanes: 3}
+  timeline:
+  - {at: 1s, break: master-down}
+  - {at: 1200ms, run: [kubectl get service web, kubectl get service web, kubectl get service web]}";
+    let (_, output) = run(&experiment(spec), "");
+    assert!(output.contains("ClusterIP") && !output.contains("leader changed"), "{output}");
 }

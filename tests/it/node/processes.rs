@@ -162,7 +162,7 @@ fn a_tenth_of_a_processor_is_ten_times_as_slow() {
             }
         }
     }
-    insta::assert_snapshot!(format!("{done:?}"), @r#"[("fast", 2), ("slow", 6)]"#);
+    insta::assert_snapshot!(format!("{done:?}"), @r#"[("fast", 2), ("slow", 7)]"#);
     insta::assert_snapshot!(world.transcript("slow", &["cat /sys/fs/cgroup/cpu.max", "grep thr /sys/fs/cgroup/cpu.stat", "nproc"]), @"
     $ cat /sys/fs/cgroup/cpu.max
     10000 100000

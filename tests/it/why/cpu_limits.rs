@@ -34,7 +34,7 @@ fn in_the_lab_a_limit_is_the_cause_of_refused_and_of_lost_requests() {
         );
         told(&mut lab, &script, "load/visitors")
     };
-    assert_snapshot!(visitors("10m", 20), @r#"
+    assert_snapshot!(visitors("10m", 28), @r#"
     pod/web-589d9dc88-28xbn: The container web is slow to start, because it is throttled by its CPU limit of 10m.
     The client "visitors" has lost 121 of its last 121 requests for http://192.168.10.240: connection refused.
     The Pod has no readiness probe, so it counts as ready as soon as its containers run.
@@ -42,13 +42,13 @@ fn in_the_lab_a_limit_is_the_cause_of_refused_and_of_lost_requests() {
     "#);
     assert_snapshot!(visitors("10m", 50), @r#"
     pod/web-589d9dc88-28xbn: The container web is throttled by its CPU limit of 10m: its requests wait about 2s for CPU.
-    The client "visitors" has lost 120 of its last 120 requests for http://192.168.10.240: the answer is an HTTP error.
+    The client "visitors" has lost 118 of its last 118 requests for http://192.168.10.240: the answer is an HTTP error.
     Its answer: the queue is full
     It has 6 requests open.
     deployment/web has spec.template.spec.containers[0].resources.limits.cpu: "10m"
     "#);
     assert_snapshot!(visitors("30m", 40), @r#"
-    pod/web-7c5456875b-wfstm: The container web is throttled by its CPU limit of 30m: its requests wait about 866ms for CPU.
+    pod/web-7c5456875b-wfstm: The container web is throttled by its CPU limit of 30m: its requests wait about 777ms for CPU.
     The client "visitors" has lost 50 of its last 118 requests for http://192.168.10.240: the answer is an HTTP error.
     deployment/web has spec.template.spec.containers[0].resources.limits.cpu: "30m"
     "#);
@@ -75,7 +75,7 @@ fn a_request_that_is_answered_late_has_a_note() {
         format!("{}; sleep 20; k exec shop -- wget -qO- shop:8080", start("podlab/web", "10m", ""));
     assert_snapshot!(told(&mut sandbox(), &script, "http://shop:8080 --from pod/shop"), @"
     http://shop:8080 answers pod/shop with 200, from pod/shop.
-    The container app is throttled by its CPU limit of 10m: its requests wait about 179ms for CPU.
+    The container app is throttled by its CPU limit of 10m: its requests wait about 189ms for CPU.
     ");
 }
 
@@ -105,10 +105,10 @@ fn a_start_that_a_probe_cuts_short_is_blamed_on_the_limit_only_if_that_is_what_s
 fn a_probe_that_waits_behind_requests_fails_because_of_the_limit() {
     let under_load = |image: &str, kind: &str, wait: &str| {
         let probe = format!("{kind}Probe: {{httpGet: {{path: /healthz, port: 8080}}}}");
-        let script = format!("{}; sleep 15; {CROWD}; {wait}", start(image, "10m", &probe));
+        let script = format!("{}; sleep 23; {CROWD}; {wait}", start(image, "10m", &probe));
         told(&mut sandbox(), &script, "pod/shop")
     };
-    let until_it_backs_off = "k wait pod/shop --timeout=5m \
+    let until_it_backs_off = "k wait pod/shop --timeout=7m \
         --for='jsonpath={.status.containerStatuses[0].state.waiting.reason}=CrashLoopBackOff'";
     assert_snapshot!(under_load("podlab/web", "liveness", "sleep 12"), @r#"
     The container app is throttled by its CPU limit of 10m: its requests wait about 16s for CPU.

@@ -209,6 +209,7 @@ const LESSONS: &[(&str, &str, &str)] = &[
     ("hello-pod", "pod/greeter", "spec.restartPolicy: \"Always\""),
     ("hot-pod", "load/brokers", "balances connections, not requests"),
     ("hpa", "hpa/shop", "each kubelet has signed its certificate itself"),
+    ("dns-outage", "load/shoppers", "resources.limits.cpu: \"10m\""),
     ("image-pull", "deployment/vault", "has no spec.template.spec.imagePullSecrets"),
     ("jobs", "job/migrate", "needs the variable DATABASE"),
     ("new-door", "load/readers", "spec.gatewayClassName: \"traefik\""),

@@ -80,7 +80,8 @@ function place(figure: Figure, width: number, { density, folded, scale, air = 0 
   const pen = new Pen(figure, Math.floor(width / scale), density);
   for (const grid of figure.grids) {
     const [bar] = grid.rows[0]?.across ?? [];
-    if (density >= Density.Lean && bar?.shape === "bar" && !bar.isSubject && !bar.isTarget) continue;
+    const isKept = bar?.isTarget || (bar?.isSubject && !pen.plan.isNarrow);
+    if (density >= Density.Lean && bar?.shape === "bar" && !isKept) continue;
     pen.grid(grid.heads, fold(grid.rows, rows), grid === main ? stretch : 0, air);
   }
   return pen;

@@ -74,6 +74,7 @@ export function Home() {
         </div>
         <nav>
           <Jump to="course">{text("course")}</Jump>
+          {!cover && <Jump to="experiments">{text("experiments")}</Jump>}
           {!cover && <Jump to="practice">{text("exams")}</Jump>}
           <LessonLink name="sandbox">{text("sandbox")}</LessonLink>
           <a href="docs-start-first-workshop.html">{text("teachers")}</a>
@@ -93,6 +94,14 @@ export function Home() {
         </section>
         {catalogue?.review.start && <Review review={catalogue.review} />}
         {catalogue && <Course catalogue={catalogue} />}
+        {catalogue && !cover && (
+          <section>
+            <h2 id="experiments" tabIndex={-1}>
+              {text("experiments")}
+            </h2>
+            <Entries entries={catalogue.experiments} class="cards" />
+          </section>
+        )}
         {catalogue && !cover && (
           <section>
             <h2 id="practice" tabIndex={-1}>
@@ -130,6 +139,9 @@ function Welcome({ next, cover }: Partial<Catalogue>) {
       </div>
       {next?.isFirst && <p class="small">{text("noAccount", next.minutes)}</p>}
       <p class="small" hidden={Boolean(cover)}>
+        {text("whatIf")}
+        <Jump to="experiments">{text("runExperiment")}</Jump>
+        <br />
         {text("preparing")}
         <Jump to="practice">{text("takeExam")}</Jump>
         <br />

@@ -9,6 +9,7 @@ import { parts } from "../state.ts";
 import { Action, focusShell } from "./action.tsx";
 import { Board } from "./board.tsx";
 import { cellOf, cellsIn, report } from "./cell-size.ts";
+import { LanesView } from "./lanes.tsx";
 import { Messages } from "./messages.tsx";
 import { RequestsChart } from "./requests-chart.tsx";
 import { Lines } from "./runs.tsx";
@@ -54,6 +55,8 @@ function Contents({ view }: { view: View }) {
       return <Comparison {...view} />;
     case "requests":
       return <RequestsChart {...view} />;
+    case "lanes":
+      return <LanesView {...view} />;
     case "messages":
       return <Messages {...view} />;
     case "board":

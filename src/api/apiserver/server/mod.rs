@@ -304,6 +304,11 @@ impl ApiServer {
         let Some(pending) = self.take_pending(id) else { return };
         match (pending.stage.clone(), result) {
             (Stage::Startup, result) => self.ready |= result.is_ok(),
+            // The etcd client repeats such a read. Source: `client/v3/retry.go`.
+            // A server that is still starting would not have taken the request.
+            (stage, Err(EtcdError::LeaderChanged)) if self.ready => {
+                self.wait_for_read(pending, stage, ctx)
+            }
             (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Recheck, Ok(_)) => self.recheck(pending, ctx),
             (_, Ok(_)) => self.serve_read(pending, ctx),

@@ -5,6 +5,7 @@
 
 use podlab_client::EventType;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::kernel::bandwidth;
 use podlab_machine::{ContainerId, MachineEventKind, SocketOutcome};
 
 use crate::container::config::ConfigError;
@@ -156,7 +157,11 @@ impl PodWorker {
             Ok(id) => {
                 self.launcher(slot).on_created(id, scope);
                 self.activity = Activity::Container(slot, Step::Starting(id));
-                self.timers().start_step_after(scope.shared.config.delays.start, scope);
+                // `runc init` runs in the container's cgroup, so a CPU limit slows it down.
+                let limit = scope.machine.container(id).and_then(bandwidth::allowed_milli);
+                let milli = limit.map_or(1_000, |limit| limit.min(1_000));
+                let time = scope.shared.config.delays.start * 1_000 / milli;
+                self.timers().start_step_after(time, scope);
             }
             Err(error) => {
                 let failure =

@@ -20,6 +20,8 @@ pub struct Load {
     /// Counts per second of simulated time, by the second in which the request was sent.
     seconds: SortedMap<u64, LoadStats>,
     latency: Latency,
+    /// How many good answers have taken each number of milliseconds, rounded up.
+    answer_times: SortedMap<u64, u64>,
     throttled: u64,
     retried: u64,
     last_failure: Option<(SimTime, Outcome)>,
@@ -53,6 +55,12 @@ pub enum NextAction {
     Retry(u64),
 }
 
+/// How many good answers have taken each number of milliseconds.
+#[must_use]
+pub fn answer_times(load: &Load) -> &SortedMap<u64, u64> {
+    &load.answer_times
+}
+
 impl Load {
     #[must_use]
     pub fn new(spec: LoadSpec) -> Self {
@@ -65,6 +73,7 @@ impl Load {
             total: LoadStats::default(),
             seconds: SortedMap::new(),
             latency: Latency::default(),
+            answer_times: SortedMap::new(),
             throttled: 0,
             retried: 0,
             last_failure: None,
@@ -136,7 +145,10 @@ impl Load {
         if outcome.is_response() {
             self.latency.record(now.since(attempt.first_sent_at), weight);
         }
-        if outcome != Outcome::Ok {
+        if outcome == Outcome::Ok {
+            let millis = now.since(attempt.first_sent_at).as_micros().div_ceil(1_000);
+            *self.answer_times.entry(millis).or_default() += u64::from(weight);
+        } else {
             self.last_failure = Some((now, outcome));
         }
         NextAction::Done

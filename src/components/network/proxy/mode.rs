@@ -1,5 +1,6 @@
 //! kube-proxy configuration.
 
+use podlab_engine::SimDuration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -20,6 +21,14 @@ pub enum Mode {
 
 impl Mode {
     pub const ALL: [Self; 3] = [Self::Iptables, Self::Ipvs, Self::Nftables];
+
+    /// Source: `pkg/proxy/apis/config/v1alpha1/defaults.go`, which has none for IPVS.
+    pub(crate) const fn min_sync_period(self) -> SimDuration {
+        match self {
+            Self::Iptables | Self::Nftables => SimDuration::from_secs(1),
+            Self::Ipvs => SimDuration::ZERO,
+        }
+    }
 
     /// As `--proxy-mode` names it.
     #[must_use]

@@ -252,7 +252,12 @@ fn person_row(report: &Report, person: &Person, shown: usize, language: Language
 
     let mut cells = vec![name];
     for (lesson, cell) in report.lessons[..shown].iter().zip(&person.cells) {
-        cells.push(cell.score(lesson).map_or("–".to_owned(), |score| score.points.to_string()));
+        let is_solved = cell.grade.as_ref().is_some_and(|grade| grade.solved);
+        cells.push(match cell.score(lesson) {
+            Some(score) if score.points_max == 0 && is_solved => "✔".to_owned(),
+            Some(score) => score.points.to_string(),
+            None => "–".to_owned(),
+        });
     }
 
     let total = report.total(person);

@@ -293,6 +293,8 @@ impl Run {
             script: self.script.clone(),
             // This type has no other way to ask for them.
             events: true,
+            suggest: false,
+            report: Vec::new(),
             output: self.output,
         }
     }

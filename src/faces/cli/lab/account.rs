@@ -1,80 +1,103 @@
 //! `podlab break NAME`: the account of one failure, and the comparison of its protections.
 
 use std::io::{self, Write};
-use std::sync::{Arc, Mutex};
-use std::thread;
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use podlab_app::lab::chart::Chart;
-use podlab_app::lab::overview;
 use podlab_app::lab::report::{self, Report};
 use podlab_app::lab::sections::Happening;
 use podlab_app::lab::time_chart::{Frame, Mark, TimeChart};
 use podlab_app::lab::words;
+use podlab_app::lab::{assumptions, report_file};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
+use podlab_cluster::{Cluster, stand_ins};
 use podlab_lab::recording::{Period, Recording};
 use podlab_lab::{Account, Comparison, Effect, Outcome, Range, Rehearsal, Series, production};
-use podlab_scenario::failure::{self, Plan, Survey};
+use podlab_model::Kind;
+use podlab_scenario::failure::{self, Plan, Site, Survey, Target, find_object};
 
 use super::page::Page;
-use super::{Break, Stage, document};
-use crate::STACK_BYTES;
+use super::{Break, Stage, document, threads};
 use crate::args::Format;
 use crate::console::Console;
 use crate::failure::Failure;
 
-/// Each thread has two copies of the cluster, and a chart has about this many rows.
-const THREADS_MAX: usize = 4;
-
 pub(super) fn print(
     args: &Break,
     failure: &failure::Failure,
-    stage: Stage,
+    mut stage: Stage,
     locale: &Locale,
     out: &mut Console<'_>,
 ) -> Result<(), Failure> {
     let target = args.target.as_deref();
-    // A failure that needs visitors has no plan until they are there.
-    let site = match Plan::new(failure, &stage.cluster, target) {
-        Ok(plan) => plan.site,
-        Err(_) => {
-            let survey = Survey::named(&stage.cluster, target).map_err(Failure::input)?;
-            survey.first_with_service().cloned().unwrap_or_default()
-        }
+    let supplied = stage.supply(args, failure, locale)?;
+    let is_of_node = failure.target == Target::Node
+        && target
+            .is_none_or(|it| find_object(&stage.cluster, it).is_ok_and(|it| it.kind == Kind::Node));
+    let cluster = if is_of_node || matches!(failure.target, Target::Master | Target::Cluster) {
+        production::with_all_visitors(&stage.cluster, args.path.as_deref())
+    } else {
+        let site = site_of(failure, &stage.cluster, target)?;
+        production::with_visitors(&stage.cluster, &site, args.path.as_deref())
     };
-    let cluster = production::with_visitors(&stage.cluster, &site, args.path.as_deref());
+    let mut assumed = assumptions::sentences(locale, &cluster);
+    assumed.extend(supplied);
 
-    let plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
+    let impossible =
+        |error| Failure::input(format!("{} cannot be caused here: {error}", failure.name));
+    let mut plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
     let mut rehearsal = Rehearsal::new(&cluster, &plan).patient();
-    let account = rehearsal.finish().map_err(|error| {
-        Failure::input(format!("{} cannot be caused here: {error}", failure.name))
-    })?;
+    let mut account = rehearsal.finish().map_err(impossible)?;
+    if is_of_node
+        && stand_ins::assumed(&cluster).is_some()
+        && let Some(better) = production::for_worst_hit(failure, &cluster, &plan, &account.outcome)
+    {
+        plan = Arc::new(better);
+        rehearsal = Rehearsal::new(&cluster, &plan).patient();
+        account = rehearsal.finish().map_err(impossible)?;
+    }
+
     let recording = rehearsal.recording().expect("the failure has begun");
     let comparison =
         Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), account.outcome.clone());
+    let finish = |mut comparison: Comparison| {
+        threads::for_each(comparison.open_series(), Series::finish)?;
+        let page = report_file::of_failure(
+            locale,
+            &plan,
+            &account,
+            recording,
+            &Chart::new(locale, &plan, &comparison),
+        );
+        args.write_report(page, &assumed, &stage.ways).map(|()| comparison)
+    };
     if args.output == Format::Json {
-        let mut fields = compared(&plan, &account, &finished(comparison)?, locale);
+        let mut fields = compared(&plan, &account, &finish(comparison)?, locale);
+        fields["assumed"] = assumed.into();
         fields["lanes"] = document::lanes(recording, account.began_at, locale);
         return Ok(writeln!(out, "{fields}")?);
     }
 
     // It can be read while the protections are tried.
     let page = &mut Page::new(out, locale);
+    if !assumed.is_empty() {
+        page.assumptions(assumed.clone())?;
+        page.gap()?;
+    }
     page.out.heading(words::title(locale, &plan.failure))?;
     page.commands("  ", &plan.causes())?;
-    for added in &cluster.loads()[stage.cluster.loads().len()..] {
-        page.say("  ", Meaning::Muted, &overview::visitors(locale, &cluster, added))?;
-    }
     write_account(&plan, &account, recording, page)?;
-    if account.is_focus_unreached && cluster.loads().is_empty() {
+    if account.is_focus_unreached && cluster.loads().is_empty() && !plan.site.has_database() {
         page.say("", Meaning::Text, &locale.text("lab-name-a-path"))?;
     }
     page.out.flush()?;
 
+    let comparison = finish(comparison)?;
     if !failure.protections.is_empty() {
-        write_comparison(&Chart::new(locale, &plan, &finished(comparison)?), page)?;
+        write_comparison(&Chart::new(locale, &plan, &comparison), page)?;
     }
     if let Some(lesson) = &failure.lesson {
         writeln!(out, "\n{}", locale.with("lab-lesson", &[("name", lesson.into())]))?;
@@ -82,22 +105,17 @@ pub(super) fn print(
     Ok(())
 }
 
-/// The rows do not depend on each other, so the result is the same on any number of threads.
-fn finished(mut comparison: Comparison) -> io::Result<Comparison> {
-    let open = Mutex::new(comparison.open_series());
-    let next = || open.lock().expect("no thread panics").next();
-    let work = || std::iter::from_fn(next).for_each(Series::finish);
-
-    let threads = thread::available_parallelism().map_or(1, |it| it.get().min(THREADS_MAX));
-    thread::scope(|scope| -> io::Result<()> {
-        for _ in 1..threads {
-            thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work)?;
-        }
-        work();
-        Ok(())
-    })?;
-    drop(open);
-    Ok(comparison)
+/// A failure that needs visitors has no plan until they are there.
+fn site_of(
+    failure: &failure::Failure,
+    cluster: &Cluster,
+    target: Option<&str>,
+) -> Result<Site, Failure> {
+    if let Ok(plan) = Plan::new(failure, cluster, target) {
+        return Ok(plan.site);
+    }
+    let survey = Survey::named(cluster, target).map_err(Failure::input)?;
+    Ok(survey.first_with_service().cloned().unwrap_or_default())
 }
 
 fn write_comparison(chart: &Chart, page: &mut Page<'_, '_>) -> io::Result<()> {

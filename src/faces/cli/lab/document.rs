@@ -6,10 +6,11 @@ use podlab_app::lab::lines::Line;
 use podlab_app::lab::report::Report;
 use podlab_app::lab::results::{self, Summary};
 use podlab_app::lab::words::{self, whole_seconds};
-use podlab_app::lab::{harms, standing};
+use podlab_app::lab::{harms, standing, variants};
 use podlab_app::locale::Locale;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::recording::{self, LaneId, Phase, Recording, State, Subject, tell};
+use podlab_lab::variants::Column;
 use podlab_lab::{Account, Figure, Harm, HarmKind, Item, Outcome, Programme, Verdict};
 use podlab_scenario::failure::Plan;
 use podlab_scenario::schedule::Deed;
@@ -34,11 +35,36 @@ pub(super) fn programme(programme: &Programme, is_solved: bool, locale: &Locale)
             "requestsLost": requests.lost,
             "requestsUnexplained": programme.unexplained_losses(),
             "seconds": seconds(recording.until.since(zero)),
+            "latencyP99": programme.whole.as_ref().and_then(|it| it.outcome.latency_millis),
+            "expectations": Value::from_iter(programme.verdicts_of_whole().iter().map(verdict)),
         },
         "lanes": lanes(recording, zero, locale),
         "commands": Value::from_iter(commands),
         "ending": standing::sentence(locale, recording).text,
     })
+}
+
+/// The file as it is, or one variant, with the costs of each of its runs.
+pub(super) fn column(column: &Column, played: &Programme, locale: &Locale) -> Value {
+    let costs = |account: Option<&Account>, mut fields: Value, verdicts: Vec<Verdict>| {
+        fields["expectations"] = verdicts.iter().map(verdict).collect();
+        let Some(Account { outcome, .. }) = account else { return fields };
+        fields = with_costs(fields, outcome);
+        fields["secondsWithoutPod"] = outcome.seconds_without_pod.own.into();
+        fields
+    };
+    let runs = column.runs().into_iter().flatten().map(|run| {
+        let entries = run.items.iter().map(|it| {
+            let fields = json!({"atSeconds": it.cue.at.as_secs(), "error": it.error().map(ToString::to_string)});
+            costs(it.account(), fields, it.verdicts())
+        });
+        let is_met = run.verdicts().iter().all(Verdict::is_met) && run.items.iter().all(|it| it.error().is_none());
+        let total = costs(run.whole.as_ref(), json!({}), run.verdicts_of_whole());
+        json!({"met": is_met, "entries": Value::from_iter(entries), "total": total})
+    });
+
+    let error = column.runs().err().map(|it| played.recording().secrets.hide(&it.to_string()));
+    json!({"name": variants::heading(locale, column), "suggested": column.is_suggested, "error": error, "runs": Value::from_iter(runs)})
 }
 
 /// What `podlab break -o json` prints, without the comparison, and with the entry's expectations.
@@ -53,12 +79,15 @@ fn item(programme: &Programme, item: &Item, locale: &Locale) -> Value {
         fields["title"] = results::title(locale, programme, item).into();
         fields["target"] = target.into();
         fields["commands"] = match &item.cue.deed {
-            Deed::Break(_) => json!([]),
+            Deed::Break(_) | Deed::AddNodes(_) | Deed::Check(_) => json!([]),
             Deed::Fault(_) => json!([fields["title"]]),
             Deed::Change(commands) => json!(commands),
         };
     }
 
+    if let Some(checked) = item.checked() {
+        fields["values"] = json!(checked.values);
+    }
     fields["atSeconds"] = item.cue.at.as_secs().into();
     fields["complete"] = (item.is_over() && item.error().is_none()).into();
     fields["error"] = item.error().map(ToString::to_string).into();
@@ -68,7 +97,8 @@ fn item(programme: &Programme, item: &Item, locale: &Locale) -> Value {
 
 fn verdict(verdict: &Verdict) -> Value {
     let value = |figure| match figure {
-        Figure::Amount(amount) => json!(amount),
+        Figure::Amount(amount) | Figure::Millis(amount) => json!(amount),
+        Figure::Share(share) => json!(share.to_string()),
         Figure::Code(code) => json!(code),
         Figure::Flag(flag) => json!(flag),
     };
@@ -111,6 +141,7 @@ pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
     fields["requestsSent"] = outcome.requests_sent.into();
     fields["requestsLost"] = outcome.requests_lost.own.into();
     fields["requestsLostAnyway"] = outcome.requests_lost.anyway.into();
+    fields["latencyP99"] = outcome.latency_millis.into();
     fields["recovered"] = outcome.recovered_after.is_some().into();
     fields["secondsToRecover"] = outcome.recovered_after.map(whole_seconds).into();
     fields["secondsWatched"] = whole_seconds(outcome.watched).into();
@@ -177,6 +208,7 @@ fn identity(recording: &Recording, id: LaneId) -> Value {
         Subject::Api => ("api", "api"),
         Subject::Leader(component) => ("leader", component.as_str()),
         Subject::Client(index) => ("client", &*recording.clients[*index].name),
+        Subject::Latency(index) => ("latency", &*recording.clients[*index].name),
         Subject::Node(name) => ("node", &**name),
         Subject::Pod(key) => ("pod", &*key.name),
         Subject::Workload(key) => ("workload", &*key.name),
@@ -199,6 +231,7 @@ fn state(state: &State) -> Value {
         State::Replicas(it) => {
             json!({"ready": it.ready, "wanted": it.wanted, "rollingOut": it.open_rollouts > 0})
         }
+        State::Latency { millis, is_slow } => json!({"millis": millis, "slow": is_slow}),
         State::FailedJob => json!({"failed": true}),
         State::Pod(pod) => json!({
             "status": pod.status,

@@ -5,19 +5,25 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use podlab_app::lab::report::Sentence;
+use podlab_app::lab::report_file::{self, junit};
 use podlab_app::lab::results::{self, Summary};
 use podlab_app::lab::sections::{self, Entry, Section};
-use podlab_app::lab::{overview, standing, words};
+use podlab_app::lab::{assumptions, overview, variants};
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
-use podlab_lab::{Item, Programme, Verdict};
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
+use podlab_lab::variants::{Column, Job, columns, jobs};
+use podlab_lab::{Item, Programme, Verdict, suggestions};
+use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::test::{Check, Report, check_lint};
-use podlab_scenario::{Language, Run, Scenario, lint};
+use podlab_scenario::{Language, Run, Scenario, lint, run};
 use podlab_session::quoted;
 
 use super::page::Page;
-use super::{document, table};
+use super::report_path::ReportPath;
+use super::{document, table, threads};
 use crate::args::{self, Format};
 use crate::console::Console;
 use crate::failure::{Failure, warn};
@@ -33,14 +39,21 @@ pub(crate) fn run(
     language: Language,
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
-    // Lines that race each other would otherwise look like a result.
-    for finding in lint(&scenario).into_iter().filter(|it| it.path.contains("timeline")) {
-        warn(as_load_error(finding));
+    let reports: Vec<_> =
+        args.report.iter().map(|it| ReportPath::new(it)).collect::<Result<_, _>>()?;
+    for finding in lint(&scenario) {
+        if finding.path.starts_with("spec.variants") {
+            return Err(Failure::input(as_load_error(finding)));
+        } else if finding.path.contains("timeline") {
+            // Lines that race each other would otherwise look like a result.
+            warn(as_load_error(finding));
+        }
     }
 
     let locale = &Locale::new(language);
     let _progress = out.progress(Doing::Simulating(language))?;
-    let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
+    let start = run::settled(&scenario, args.seed).map_err(Failure::input)?;
+    let mut run = run::delayed(&scenario, &start, SimDuration::ZERO);
     let mut programme = Programme::of(run.lesson(), run.cluster());
 
     let (page, is_text) = (&mut Page::new(out, locale), args.output == Format::Text);
@@ -67,12 +80,113 @@ pub(crate) fn run(
     if is_text {
         write_course(&programme, page)?;
         table::write(&programme, page)?;
+        page.out.flush()?;
+    }
+    let columns = compare(args, &programme, &start, locale)?;
+
+    if is_text {
+        write_variants(args, &programme, &columns, page)?;
         write_next_steps(args, &programme, page)?;
-        write_end(&programme, page)?;
+        page.sentences("", &results::ending(locale, &programme))?;
+        page.sentences("", results::conclusion(locale, &programme).as_slice())?;
     } else {
-        writeln!(out, "{}", document::programme(&programme, code == 0, locale))?;
+        let mut fields = document::programme(&programme, code == 0, locale);
+        fields["assumed"] = assumptions::sentences(locale, &start).into();
+        fields["variants"] =
+            columns.iter().map(|it| document::column(it, &programme, locale)).collect();
+        writeln!(page.out, "{fields}")?;
+    }
+
+    for report in reports {
+        if report.is_junit {
+            report.write(&junit::of(locale, &programme))?;
+        } else {
+            let mut command = format!(
+                "podlab run {}{}",
+                place(args),
+                if args.suggest { " --suggest" } else { "" }
+            );
+            command.extend(args.until.map(|span| format!(" --until {span}")));
+            report.write(
+                &report_file::of_experiment(locale, &programme, &start, &columns)
+                    .into_file(Some(&command)),
+            )?;
+        }
+        if is_text {
+            page.say(
+                "",
+                Meaning::Muted,
+                &locale.sentence("report-written", &[("file", &report.path.to_string_lossy())]),
+            )?;
+        }
     }
     Ok(code)
+}
+
+/// Plays the variants on all cores. Without any, there is no column at all.
+fn compare(
+    args: &args::Run,
+    played: &Programme,
+    start: &Cluster,
+    locale: &Locale,
+) -> io::Result<Vec<Column>> {
+    if !args.suggest && ScenarioSpec::of(&played.scenario).variants.is_empty() {
+        return Ok(Vec::new());
+    }
+    if played.whole.is_none() {
+        warn("no variant is played, since no timeline has run to its end");
+        return Ok(Vec::new());
+    }
+
+    let mut all = columns(played, start);
+    if args.suggest {
+        all.extend(suggestions::columns(played, start, &|plan, it| {
+            variants::name_of(locale, plan, it)
+        }));
+    }
+    if all.len() == 1 {
+        all.clear();
+    }
+    threads::for_each(jobs(&all), Job::play)?;
+    Ok(all)
+}
+
+fn write_variants(
+    args: &args::Run,
+    played: &Programme,
+    columns: &[Column],
+    page: &mut Page<'_, '_>,
+) -> io::Result<()> {
+    let locale = page.locale;
+    if !columns.is_empty() {
+        page.out.heading(locale.text("variants-title"))?;
+        let table = variants::table(locale, played, &variants::set_ups(locale, columns));
+        for line in table.lines(page.columns, page.symbols.ellipsis()) {
+            if line.is_empty() { page.gap()? } else { page.parts(&line)? }
+        }
+        page.sentences("  ", &variants::notes(locale, played, columns))?;
+        page.gap()?;
+    }
+
+    if args.suggest {
+        let listing = variants::listing(played, columns.iter().filter(|it| it.is_suggested));
+        page.say(
+            "",
+            Meaning::Text,
+            &locale.text(if listing.is_empty() { "variants-none" } else { "variants-to-keep" }),
+        )?;
+        listing
+            .iter()
+            .try_for_each(|line| page.out.line(Meaning::Muted, format_args!("  {line}")))?;
+        page.gap()?;
+    }
+    Ok(())
+}
+
+/// The file and its seed, as a command takes them.
+fn place(args: &args::Run) -> String {
+    let seed = if args.seed == 1 { String::new() } else { format!(" --seed {}", args.seed) };
+    format!("{}{seed}", quoted(&args.scenario))
 }
 
 fn failures(programme: &Programme) -> impl Iterator<Item = &Item> {
@@ -82,7 +196,7 @@ fn failures(programme: &Programme) -> impl Iterator<Item = &Item> {
 fn exit_code(programme: &Programme) -> u8 {
     if programme.items.iter().any(|item| item.error().is_some()) {
         BAD_INPUT
-    } else if programme.items.iter().flat_map(Item::verdicts).all(|it| it.is_met()) {
+    } else if programme.verdicts().iter().all(Verdict::is_met) {
         0
     } else {
         NOT_MET
@@ -101,6 +215,7 @@ fn write_cluster(run: &Run, page: &mut Page<'_, '_>) -> io::Result<()> {
     for line in aligned(&rows) {
         writeln!(page.out, "  {line}")?;
     }
+    page.assumptions(assumptions::sentences(locale, run.cluster()))?;
     for trouble in overview::troubles(locale, run.cluster()) {
         page.say("", Meaning::Warning, &trouble)?;
     }
@@ -198,17 +313,6 @@ fn write_result(
     page.gap()
 }
 
-/// How the cluster stands, why, and what that means for the expectations.
-fn write_end(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()> {
-    let locale = page.locale;
-    let mut sentences = vec![standing::sentence(locale, programme.recording())];
-    sentences.extend(
-        programme.last_causes.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text)),
-    );
-    sentences.extend(results::conclusion(locale, programme));
-    page.sentences("", &sentences)
-}
-
 fn write_next_steps(
     args: &args::Run,
     programme: &Programme,
@@ -219,30 +323,15 @@ fn write_next_steps(
         page.say("", Meaning::Text, &locale.text("experiment-nothing"))?;
     }
 
-    let seed = if args.seed == 1 { String::new() } else { format!(" --seed {}", args.seed) };
-    let place = format!("{}{seed}", quoted(&args.scenario));
-    let help = worst(programme).and_then(Item::plan).map(|plan| {
-        let target = plan.target.iter().map(|key| format!(" {}", quoted(&words::target(key))));
-        let failure = format!("{}{}", plan.failure.name, String::from_iter(target));
-        vec![locale.text("experiment-help"), format!("podlab break {failure} --in {place}")]
-    });
+    let place = place(args);
+    let is_worth_it = !args.suggest && !suggestions::harmful(programme).is_empty();
+    let help = is_worth_it
+        .then(|| vec![locale.text("experiment-help"), format!("podlab run {place} --suggest")]);
     let watch = vec![locale.text("experiment-watch"), format!("podlab play {place}")];
 
     let lines = aligned(&Vec::from_iter(help.into_iter().chain([watch])));
     lines.iter().try_for_each(|line| page.out.line(Meaning::Muted, line))?;
     page.gap()
-}
-
-/// The failure whose protections are most worth comparing: one that has missed an expectation, or
-/// else the one that has lost most requests although nobody had to repair it.
-fn worst(programme: &Programme) -> Option<&Item> {
-    let harms = programme.items.iter().rev().filter_map(|item| {
-        let has_missed = item.verdicts().iter().any(|it| !it.is_met());
-        let lost = item.account()?.outcome.requests_lost.own;
-        let is_worth_it = (has_missed || lost > 0) && !item.plan()?.failure.protections.is_empty();
-        is_worth_it.then(|| ((has_missed, item.repaired_after().is_none(), lost), item))
-    });
-    harms.max_by_key(|(harm, _)| *harm).map(|(_, item)| item)
 }
 
 /// Rows of cells as lines whose columns stand below each other.
@@ -264,6 +353,13 @@ pub(crate) fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
         Ok(programme) => {
             let locale = Locale::new(Language::English);
             checks.extend(failures(&programme).map(|item| check(&programme, item, &locale)));
+            for verdict in programme.verdicts_of_whole() {
+                let detail = results::verdict_sentence(&locale, &verdict).text;
+                checks.push(Check {
+                    name: "the whole run".to_owned(),
+                    outcome: if verdict.is_met() { Ok(detail) } else { Err(detail) },
+                });
+            }
         }
         Err(error) => {
             checks.push(Check { name: "start".to_owned(), outcome: Err(error.to_string()) })

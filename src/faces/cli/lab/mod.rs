@@ -5,8 +5,10 @@ mod account;
 mod document;
 pub(crate) mod experiment;
 mod page;
+mod report_path;
 mod survival;
 mod table;
+mod threads;
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -15,12 +17,14 @@ use std::sync::Arc;
 use clap::Args;
 use serde_json::{Value, json};
 
-use podlab_app::lab::words;
-use podlab_app::locale::Locale;
+use podlab_app::lab::{report_file, words};
+use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
-use podlab_lab::production;
-use podlab_scenario::{Language, Run, Scenario, catalog, failure};
+use podlab_lab::{production, variant};
+use podlab_scenario::failure::{Need, Plan, PlanError, Survey};
+use podlab_scenario::{Language, Run, Scenario, assumptions, catalog, failure};
+use podlab_session::quoted;
 
 use super::applied_folder::AppliedFolder;
 use super::args::Format;
@@ -29,6 +33,7 @@ use super::failure::{Failure, warn};
 use super::progress_line::Doing;
 use super::repository::Repository;
 use super::sources;
+use report_path::ReportPath;
 
 #[derive(Debug, Args)]
 pub(crate) struct Break {
@@ -58,6 +63,9 @@ pub(crate) struct Break {
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     seed: u64,
+    /// Also write the result as one page.
+    #[arg(long, value_name = "FILE.html")]
+    report: Option<PathBuf>,
     /// For people or for programs.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     output: Format,
@@ -96,6 +104,14 @@ pub(crate) fn run(
         )));
     }
 
+    if let Some(report) =
+        args.report.as_deref().map(ReportPath::new).transpose()?.filter(|it| it.is_junit)
+    {
+        return Err(report.refusal(
+            &"JUnit lists expectations, which only an experiment has; write FILE.html here",
+        ));
+    }
+
     match &args.name {
         Some(name) => {
             let failure = failure::find(&scenario, name).map_err(Failure::input)?;
@@ -110,7 +126,7 @@ pub(crate) fn run(
             stage.check_path(args)?;
             survival::print(args, &stage, &locale, out)?;
         }
-        None if args.from.is_some() || args.path.is_some() => {
+        None if args.from.is_some() || args.path.is_some() || args.report.is_some() => {
             return Err(Failure::input(
                 "name a failure, or try the usual ones with --all; `podlab break` lists them",
             ));
@@ -120,7 +136,80 @@ pub(crate) fn run(
     Ok(0)
 }
 
+impl Break {
+    /// The options that give this cluster and these visitors again, each after a blank.
+    fn options(&self, ways: &[String]) -> String {
+        let option = |name, value: &str| format!(" --{name} {}", quoted(value));
+        let mut text =
+            String::from_iter(self.from.iter().map(|it| option("from", &it.to_string_lossy())));
+        text.extend(self.scenario.iter().map(|it| option("in", it)));
+        text.extend(ways.iter().map(|it| option("way", it)));
+        text.extend(self.path.iter().map(|it| option("path", it)));
+        text
+    }
+
+    fn write_report(
+        &self,
+        mut page: report_file::Page<'_>,
+        assumed: &[String],
+        ways: &[String],
+    ) -> Result<(), Failure> {
+        let Some(path) = &self.report else { return Ok(()) };
+        let words =
+            [self.name.as_deref().unwrap_or("--all")].into_iter().chain(self.target.as_deref());
+        let command = format!(
+            "podlab break {}{} --seed {}",
+            Vec::from_iter(words.map(quoted)).join(" "),
+            self.options(ways),
+            self.seed
+        );
+        page.assumptions(assumed.to_vec());
+        ReportPath::new(path)?.write(&page.into_file(Some(&command)))
+    }
+}
+
 impl Stage {
+    fn new(scenario: Arc<Scenario>, cluster: &Cluster, ways: Vec<String>) -> Result<Self, Failure> {
+        // A scenario with visitors of its own says itself how its application behaves.
+        let mut cluster = cluster.clone();
+        if cluster.loads().is_empty() {
+            assumptions::prepare(&mut cluster).map_err(Failure::input)?;
+        }
+        Ok(Self { scenario, cluster, ways })
+    }
+
+    /// With `--from` the cluster is podlab's, so it gets what the failure needs. Returns a sentence about that.
+    fn supply(
+        &mut self,
+        args: &Break,
+        failure: &failure::Failure,
+        locale: &Locale,
+    ) -> Result<Option<String>, Failure> {
+        let target = args.target.as_deref();
+        let need = match Plan::new(failure, &self.cluster, target) {
+            _ if args.from.is_none() => return Ok(None),
+            Err(PlanError::Lacks(need)) => need,
+            Ok(plan) if plan.is_about_majority() => Need::ThreeMasters,
+            _ => return Ok(None),
+        };
+
+        if need == Need::ThreeMasters {
+            let scenario =
+                variant::with_masters(&self.scenario, &self.cluster, 3).map_err(Failure::input)?;
+            let run = Run::open(Arc::clone(&scenario), args.seed).map_err(Failure::input)?;
+            *self = Self::new(scenario, run.cluster(), self.ways.clone())?;
+            return Ok(Some(locale.text("assumed-masters")));
+        }
+
+        let focus = Survey::named(&self.cluster, target).map_err(Failure::input)?.focus();
+        let commands =
+            assumptions::supply(&mut self.cluster, need, focus.as_ref()).map_err(Failure::input)?;
+        if commands.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(locale.sentence("assumed-supplied", &[("commands", &commands.join("; "))])))
+    }
+
     fn check_path(&self, args: &Break) -> Result<(), Failure> {
         match &args.path {
             Some(_) if !self.cluster.loads().is_empty() => Err(Failure::input(
@@ -142,11 +231,7 @@ impl Stage {
         let Some(path) = &args.from else {
             let _progress = out.progress(Doing::Simulating(language))?;
             let run = Run::open(Arc::clone(scenario), args.seed).map_err(Failure::input)?;
-            return Ok(Self {
-                scenario: Arc::clone(scenario),
-                cluster: run.cluster().clone(),
-                ways: Vec::new(),
-            });
+            return Self::new(Arc::clone(scenario), run.cluster(), Vec::new());
         };
 
         let locale = &Locale::new(language);
@@ -165,7 +250,7 @@ impl Stage {
             ));
         }
         let scenario = folder.scenario(&way.name, &way.files(), locale)?;
-        Ok(Self { scenario, cluster: folder.run.cluster().clone(), ways })
+        Self::new(scenario, folder.run.cluster(), ways)
     }
 }
 

@@ -59,6 +59,14 @@ impl<'p, 'w> Page<'p, 'w> {
         Ok(())
     }
 
+    pub(super) fn assumptions(&mut self, sentences: Vec<String>) -> io::Result<()> {
+        let head = format!("{}  ", self.locale.text("assumed"));
+        self.sentences(
+            &head,
+            &Vec::from_iter(sentences.into_iter().map(|it| Sentence::new(it, Meaning::Muted))),
+        )
+    }
+
     /// Each begins a line.
     pub(super) fn sentences(&mut self, head: &str, sentences: &[Sentence]) -> io::Result<()> {
         let blank = " ".repeat(width(head));

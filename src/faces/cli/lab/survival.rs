@@ -4,19 +4,21 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
-use podlab_app::lab::harms;
+use podlab_app::lab::report::Sentence;
+use podlab_app::lab::table::Table;
 use podlab_app::lab::words::{count, target as name, time};
+use podlab_app::lab::{assumptions, harms, report_file};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_engine::{SimDuration, SortedSet};
-use podlab_kubectl::words::quoted;
 use podlab_lab::production::{self, FAILURES, RATE};
 use podlab_lab::{Account, HarmKind, LabError};
 use podlab_model::ObjectKey;
 
 use super::document::with_costs;
-use super::{Break, Stage};
+use super::page::Page;
+use super::{Break, Stage, threads};
 use crate::args::Format;
 use crate::console::Console;
 use crate::failure::Failure;
@@ -36,32 +38,38 @@ pub(super) fn print(
         return Err(Failure::input("there is no Deployment, StatefulSet or DaemonSet to break"));
     };
     let path = args.path.as_deref();
-    let rows = workloads.iter().map(|it| (it, production::try_all(&stage.cluster, it, path)));
+    let mut results = vec![None; workloads.len()];
+    threads::for_each(workloads.iter().zip(&mut results), |(workload, row)| {
+        *row = Some(production::try_all(&stage.cluster, workload, path));
+    })?;
+    let rows = workloads.iter().zip(results.into_iter().flatten());
+    let assumed = assumptions::sentences(locale, &stage.cluster);
+    args.write_report(report(&mut rows.clone(), locale), &assumed, &stage.ways)?;
     if args.output == Format::Json {
         let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, &results)));
-        return Ok(writeln!(out, "{}", json!({"workloads": rows}))?);
+        return Ok(writeln!(out, "{}", json!({"workloads": rows, "assumed": assumed}))?);
     }
 
+    if !assumed.is_empty() {
+        Page::new(out, locale).assumptions(assumed)?;
+        writeln!(out)?;
+    }
     let names = workloads.iter().map(|it| name(it).len()).max().unwrap_or(0);
     let headings = FAILURES.map(|failure| locale.text(&format!("lab-all-{failure}")));
     let headings = String::from_iter(headings.iter().enumerate().map(|(at, it)| padded(at, it)));
     out.heading(fit(&locale.text("lab-all-workload"), names, "") + &headings)?;
 
-    // A row takes seconds, so each is printed when it is known.
     let mut notes = SortedSet::new();
-    let mut stand_ins = SortedSet::new();
     for (workload, results) in rows {
         write!(out, "{}", fit(&name(workload), names, ""))?;
         for (column, result) in results.iter().enumerate() {
-            let Cell { meaning, text } = cell(result, locale);
+            let Sentence { meaning, text } = cell(result, locale);
             out.paint(meaning, padded(column, &text))?;
         }
         writeln!(out)?;
-        out.flush()?;
         for result in &results {
             match result {
                 Ok(account) => {
-                    stand_ins.extend(account.stand_ins.iter().cloned());
                     if account.is_focus_unreached {
                         notes.insert(locale.text("lab-all-unmeasured"));
                     }
@@ -74,21 +82,11 @@ pub(super) fn print(
     writeln!(out)?;
     out.wrapped("", Meaning::Text, &locale.with("lab-all-legend", &[("rate", RATE.into())]))?;
     notes.iter().try_for_each(|note| out.wrapped("", Meaning::Text, note))?;
-    if !stand_ins.is_empty() {
-        let images = Vec::from_iter(stand_ins).join(", ");
-        out.wrapped("", Meaning::Text, &locale.with("lab-stand-in", &[("images", images.into())]))?;
-    }
 
-    let place = match (&args.from, &args.scenario) {
-        (Some(path), _) => format!(" --from {}", quoted(&path.to_string_lossy())),
-        (_, Some(scenario)) => format!(" --in {}", quoted(scenario)),
-        (None, None) => String::new(),
-    };
-    let ways = String::from_iter(stage.ways.iter().map(|it| format!(" --way {}", quoted(it))));
-    let path = String::from_iter(path.map(|it| format!(" --path {}", quoted(it))));
+    let options = args.options(&stage.ways);
     Ok(writeln!(
         out,
-        "\n{}\n  $ podlab break node-down {}{place}{ways}{path}",
+        "\n{}\n  $ podlab break node-down {}{options}",
         locale.text("lab-all-more"),
         name(first)
     )?)
@@ -100,15 +98,32 @@ fn padded(column: usize, text: &str) -> String {
     format!("  {}", fit(text, width(text).max(least), ""))
 }
 
-struct Cell {
-    meaning: Meaning,
-    text: String,
+fn report<'l>(
+    rows: &mut dyn Iterator<Item = (&ObjectKey, [Tried; 4])>,
+    locale: &'l Locale,
+) -> report_file::Page<'l> {
+    let headings =
+        ["workload"].iter().chain(&FAILURES).map(|it| locale.text(&format!("lab-all-{it}")));
+    let rows = rows.map(|(workload, results)| {
+        [Sentence::new(name(workload), Meaning::Text)]
+            .into_iter()
+            .chain(results.iter().map(|it| cell(it, locale)))
+            .collect()
+    });
+
+    let mut page = report_file::Page::new(locale, &locale.text("report-survival"), None);
+    page.table(&Table { headings: headings.collect(), rows: rows.collect() });
+    page.sentences(&[Sentence::new(
+        locale.with("lab-all-legend", &[("rate", RATE.into())]),
+        Meaning::Muted,
+    )]);
+    page
 }
 
 /// The worst that has happened.
-fn cell(result: &Tried, locale: &Locale) -> Cell {
+fn cell(result: &Tried, locale: &Locale) -> Sentence {
     let Ok(account) = result else {
-        return Cell { meaning: Meaning::Muted, text: locale.text("lab-all-untried") };
+        return Sentence { meaning: Meaning::Muted, text: locale.text("lab-all-untried") };
     };
     let (outcome, mut worst, mut others) = (&account.outcome, None, Vec::new());
     let is_down = outcome.seconds_without_pod.still_grows && outcome.seconds_without_target > 0;
@@ -136,7 +151,7 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
 
     let all = Vec::from_iter(worst.into_iter().chain(others));
     if !all.is_empty() {
-        return Cell { meaning: Meaning::Bad, text: all.join(", ") };
+        return Sentence { meaning: Meaning::Bad, text: all.join(", ") };
     }
     let (meaning, id) = if account.is_focus_unreached || outcome.requests_lost.anyway > 0 {
         (Meaning::Warning, "experiment-not-measured")
@@ -145,7 +160,7 @@ fn cell(result: &Tried, locale: &Locale) -> Cell {
     } else {
         (Meaning::Text, "lab-all-stays-ready")
     };
-    Cell { meaning, text: locale.text(id) }
+    Sentence { meaning, text: locale.text(id) }
 }
 
 fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {

@@ -1,11 +1,8 @@
-//! The closing table of an experiment. Its lost requests add up to the clients' own count.
+//! Prints the closing table of an experiment.
 
 use std::io::{self, Write};
 
-use podlab_app::lab::results::Summary;
-use podlab_app::lab::sections;
-use podlab_app::lab::words::{count, time};
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::lab::closing::{Row, UNKNOWN, rows};
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_lab::Programme;
@@ -17,18 +14,6 @@ use super::page::Page;
 const NAME_COLUMNS_MAX: usize = 20;
 /// Two blanks before each of the six columns, and the sign of the expectations.
 const FIXED_COLUMNS: usize = 13;
-const UNKNOWN: &str = "?";
-
-#[derive(Default)]
-struct Row {
-    /// Empty in the headings and the sums.
-    number: String,
-    name: String,
-    target: String,
-    result: String,
-    lost: String,
-    is_met: Option<bool>,
-}
 
 pub(super) fn write(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()> {
     let rows = rows(programme, page.locale);
@@ -83,49 +68,4 @@ fn wrapped(result: &str, columns: usize) -> Vec<String> {
         }
     }
     lines
-}
-
-/// None if there is nothing to tell.
-fn rows(programme: &Programme, locale: &Locale) -> Vec<Row> {
-    let mut rows = Vec::new();
-    for entry in sections::entries(programme) {
-        let Some(number) = entry.number else { continue };
-        let Summary { name, target, result, requests_lost, is_met } =
-            Summary::of(locale, entry.item);
-        let unknown = if entry.item.account().is_some() { UNKNOWN } else { "" };
-        let lost = requests_lost.map_or(unknown.to_owned(), count);
-        rows.push(Row { number: number.to_string(), name, target, result, lost, is_met });
-    }
-    if let lost @ 1.. = programme.unexplained_losses() {
-        rows.push(Row {
-            result: locale.text("experiment-unexplained"),
-            lost: count(lost),
-            ..Row::default()
-        });
-    }
-    if rows.is_empty() {
-        return rows;
-    }
-
-    let [name, target, result, lost] = ["failure", "target", "result", "lost"]
-        .map(|it| locale.text(&format!("experiment-column-{it}")));
-    rows.insert(0, Row { name, target, result, lost, ..Row::default() });
-
-    let recording = programme.recording();
-    if recording.clients.is_empty() {
-        rows.iter_mut().for_each(|row| row.lost.clear());
-    } else {
-        let requests = recording.requests_in(recording.period());
-        let values = [
-            ("sent", &*count(requests.sent)),
-            ("time", &time(locale, recording.period().length())),
-        ];
-        rows.push(Row {
-            name: locale.text("experiment-column-total"),
-            result: locale.sentence("experiment-total", &values),
-            lost: count(requests.lost),
-            ..Row::default()
-        });
-    }
-    rows
 }

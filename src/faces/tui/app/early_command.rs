@@ -25,8 +25,8 @@ pub(super) struct EarlyCommand {
 }
 
 /// The letters so far, and what the app showed before them.
-struct Candidate {
-    letters: String,
+pub(super) struct Candidate {
+    pub(super) letters: String,
     view: View,
     screens: usize,
     /// If `k` and a space came before the letters: the pace that the space may have changed.
@@ -85,21 +85,26 @@ impl EarlyCommand {
         }
 
         if keymap::has_prompt(front) {
-            self.candidate = Some(Candidate {
-                letters: letter.into(),
-                view: ui.stack.view(),
-                screens: ui.stack.screens().len(),
-                pace_before_alias,
-                before_undo: ui.session().filter(|_| letter == 'u').cloned().map(Box::new),
-                pause_micros: 0,
-            });
+            self.candidate = Some(Candidate { pace_before_alias, ..Candidate::new(ui, letter) });
         }
         false
     }
 }
 
 impl Candidate {
-    fn undo_first_letter(&self, ui: &mut Ui) {
+    /// To be called before the letter acts.
+    pub(super) fn new(ui: &Ui, letter: char) -> Self {
+        Self {
+            letters: letter.into(),
+            view: ui.stack.view(),
+            screens: ui.stack.screens().len(),
+            pace_before_alias: None,
+            before_undo: ui.session().filter(|_| letter == 'u').cloned().map(Box::new),
+            pause_micros: 0,
+        }
+    }
+
+    pub(super) fn undo_first_letter(&self, ui: &mut Ui) {
         if let Some(session) = &self.before_undo {
             ui.in_session(|active| active.replace(Session::clone(session)));
         }
@@ -118,7 +123,7 @@ impl Candidate {
         }
     }
 
-    fn type_letters(&self, ui: &mut Ui) {
+    pub(super) fn type_letters(&self, ui: &mut Ui) {
         let mut text = self.letters.clone();
         if let (Some(pace), Some(session)) = (self.pace_before_alias, ui.session_mut()) {
             *session.pace_mut() = pace;
@@ -132,7 +137,7 @@ impl Candidate {
 }
 
 /// The first words of commands that begin with `letters`.
-fn first_words(letters: &str) -> Vec<String> {
+pub(super) fn first_words(letters: &str) -> Vec<String> {
     let mut words = complete(letters, letters.len(), "", &|_, _| Vec::new());
     let others = OWN_WORDS.into_iter().chain(PROGRAMS);
     words.extend(others.filter(|word| word.starts_with(letters)).map(str::to_owned));

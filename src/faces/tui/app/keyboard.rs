@@ -6,13 +6,16 @@ use podlab_app::guidance::{keys, shortcut, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
 use podlab_app::lab::list::search_in_line;
+use podlab_app::lab::{account, programme};
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Body;
 use podlab_scenario::staging::{FirstView, Staging};
 
+use super::literal_keys::{self, LiteralKeys};
 use super::long_output::give_room_back;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
@@ -44,6 +47,7 @@ pub(super) struct KeyState {
     pub(super) has_chosen: bool,
     /// Whether the last key has left the sheet open. A `?` then begins the next key, as in `? + ? +`.
     has_kept_sheet: bool,
+    pub(super) literal: LiteralKeys,
     /// The step whose first view has been shown.
     staged_step: Option<usize>,
 }
@@ -52,6 +56,9 @@ pub(super) struct KeyState {
 pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     // A paused session may have arrived since the last key: a replayed attempt, or a seat's.
     settle(ui);
+    if literal_keys::take_key(ui, key) {
+        return;
+    }
 
     let front = ui.stack.front().name();
     let is_on_sheet = ui.preferences.keyboard == Keyboard::Sheet;
@@ -59,7 +66,9 @@ pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     let has_kept_sheet = std::mem::take(&mut ui.keys.has_kept_sheet) && is_on_sheet;
 
     match (key.code, key.modifiers.ctrl) {
-        (KeyCode::Char('?' | '？'), false) if has_kept_sheet => {}
+        (KeyCode::Char('?' | '？'), false) if has_kept_sheet => {
+            ui.keys.literal = LiteralKeys::AFTER_MARK
+        }
         (KeyCode::Esc, _) | (KeyCode::Char(']'), true) if is_on_sheet => press(ui, &Action::Prompt),
         (KeyCode::Function(1), _) | (KeyCode::Char(']'), true) => show_keys(ui),
         _ if is_in_program => dispatch_key(ui, key),
@@ -68,7 +77,11 @@ pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
         (KeyCode::Char(letter @ 'a'..='z'), false)
             if key.modifiers.alt && !has_use_for_alt(ui, letter) =>
         {
-            go_back(ui, true);
+            if is_on_sheet {
+                press(ui, &Action::Prompt)
+            } else {
+                go_back(ui, true)
+            }
             on_key(ui, &KeyEvent::new(key.code, KeyModifiers::NONE), had_message);
         }
         // A Chinese input method sends the full-width sign.
@@ -126,6 +139,9 @@ fn with_alt(letter: char) -> Option<Action> {
 
 /// The shell has the sheet. The sheet, and a screen that keeps the keyboard, have the help.
 fn show_keys(ui: &mut Ui) {
+    if ui.stack.front().name() != ScreenName::Help {
+        ui.keys.literal = LiteralKeys::AFTER_MARK;
+    }
     match ui.stack.front().name() {
         ScreenName::Prompt => press(ui, &Action::LeaveShell),
         ScreenName::Help => ui.dispatch(&Action::Help),
@@ -149,6 +165,11 @@ fn go_back(ui: &mut Ui, had_message: bool) {
     }
 
     let was_at_prompt = ui.stack.front().name() == ScreenName::Prompt;
+    if was_at_prompt
+        && ui.active.as_mut().is_some_and(|it| std::mem::take(&mut it.view_mut().is_enlarged))
+    {
+        return;
+    }
     ui.stack.remove(ScreenName::Prompt);
 
     let is_over_view = ui.stack.is_over_view() && !lab::is_at_programme(ui);
@@ -162,14 +183,19 @@ fn go_back(ui: &mut Ui, had_message: bool) {
     }
 }
 
-/// The keys of the lesson work beside any view. Any other key goes to the shell.
-fn on_sheet(ui: &mut Ui, key: &KeyEvent) {
-    let front = ui.stack.front().name();
+/// The keys of the lesson work beside any view.
+pub(super) fn sheet_action(ui: &Ui, front: ScreenName, key: &KeyEvent) -> Option<Action> {
     let lesson = ui.stack.screens()[LESSON_DEPTH].name();
-    let own = keymap::action(front, key).or_else(|| keymap::action(lesson, key));
+    // The footer offers the keys of an account beside any view.
+    let has_account = ui.stack.screens()[ui.stack.story_depth()].name() == ScreenName::Account;
+    let of_account = keymap::action(ScreenName::Account, key).filter(|it| {
+        has_account && is_for_account(it) && !keys::is_useless(&ui.context(front), it)
+    });
+    let own =
+        of_account.or_else(|| keymap::action(front, key)).or_else(|| keymap::action(lesson, key));
     let has_own_tab = matches!(front, ScreenName::Why | ScreenName::Reference | ScreenName::Hall);
 
-    let action = match key.code {
+    match key.code {
         _ if let Some(resize) = resize::of_key(key) => Some(Action::Resize(resize)),
         KeyCode::Function(4) => Some(Action::WholeScreen),
         KeyCode::Tab if !has_own_tab => Some(Action::NextPane),
@@ -178,8 +204,12 @@ fn on_sheet(ui: &mut Ui, key: &KeyEvent) {
         // With nothing chosen, it is meant for the line that was typed.
         KeyCode::Enter => own.filter(|_| ui.keys.has_chosen),
         _ => own,
-    };
+    }
+}
 
+/// Any key that is not the sheet's goes to the shell.
+pub(super) fn on_sheet(ui: &mut Ui, key: &KeyEvent) {
+    let action = sheet_action(ui, ui.stack.front().name(), key);
     press(ui, action.as_ref().unwrap_or(&Action::Prompt));
     ui.keys.has_kept_sheet = ui.preferences.keyboard == Keyboard::Sheet;
     if action.is_none() {
@@ -216,7 +246,7 @@ fn is_only_reading(ui: &mut Ui) -> bool {
 }
 
 /// The line is read from the screen, which must not lag behind the keys.
-fn await_echo(ui: &mut Ui) {
+pub(super) fn await_echo(ui: &mut Ui) {
     if let Some(active) = ui.active.as_mut().filter(|it| it.is_running() && !ui.attempts.is_viewing)
     {
         podlab_session::await_echo(&mut active.session);
@@ -249,6 +279,7 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
             ui.stack.return_to_story();
             ui.dispatch_at(LESSON_DEPTH, action);
         }
+        _ if is_for_account(action) => ui.dispatch_at(ui.stack.story_depth(), action),
         Action::Delete if !ui.keys.has_chosen && !is_scripted => {
             ui.notifier.show(ui.locale.text("said-choose-first"), Meaning::Warning);
         }
@@ -266,6 +297,11 @@ pub(super) fn press(ui: &mut Ui, action: &Action) {
             if is_general { ui.dispatch_to_app(action) } else { ui.dispatch(action) }
         }
     }
+}
+
+fn is_for_account(action: &Action) -> bool {
+    use Action::{EditExperiment, OpenLesson, Repair, RunAgain, SaveReport, SaveRun};
+    matches!(action, EditExperiment | OpenLesson | Repair | RunAgain | SaveReport | SaveRun)
 }
 
 /// The keys that are pressed several times in a row.
@@ -356,7 +392,18 @@ pub(super) fn go_on(ui: &mut Ui) -> bool {
     let context = ui.context(ScreenName::Prompt);
     let is_exam = context.session().is_some_and(|it| it.lesson().assessment().is_some());
 
-    if ui.stack.screens()[depth].name() == ScreenName::Account {
+    let is_at_results = context.active.is_some_and(|it| {
+        it.view().shows_lanes
+            && programme::shown(it).is_some()
+            && account::on_enter(&context, it).is_none()
+    });
+
+    if is_at_results
+        && let Some(view) = ui.stack.screens().iter().rposition(|it| it.name() == ScreenName::Load)
+        && view > depth
+    {
+        ui.offer_at(view, &Action::Cycle);
+    } else if ui.stack.screens()[depth].name() == ScreenName::Account {
         ui.offer_at(depth, &Action::Enter);
     } else if context.session().is_some_and(|session| session.is_in_the_past()) {
         ui.execute(UiCommand::Time(TimeCommand::ReturnToPresent));

@@ -2,18 +2,22 @@
 
 use podlab_app::action::View;
 use podlab_app::guidance::suggestion;
-use podlab_app::lab::state::{LabCommand, Shown};
+use podlab_app::lab::saving::{Saved, has_typed_changes};
+use podlab_app::lab::state::{Lab, LabCommand, Shown};
 use podlab_app::lab::{account, board, programme, typed};
+use podlab_app::locale::LocaleExt;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog;
+use podlab_session::workstation::HOME;
+use podlab_session::{Input, Session};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{default_action, shell};
+use super::{default_action, experiment, shell};
 use crate::screen::lab::{AccountScreen, FailureList};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
@@ -24,7 +28,16 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
     let chosen = active.view().lab.chosen_protection();
 
     match command {
-        LabCommand::Save => return save(ui),
+        LabCommand::Save(what) => {
+            return match save(ui, what) {
+                Ok(text) => ui.notifier.show(text, Meaning::Good),
+                Err(text) => ui.notifier.show(text, Meaning::Warning),
+            };
+        }
+        LabCommand::Edit => return experiment::edit(ui),
+        LabCommand::RunAgain if programme::shown(active).is_some() => {
+            return experiment::run_again(ui);
+        }
         LabCommand::ApplyProtection if chosen.is_none() => {
             return ui.notifier.show(ui.locale.text("lab-no-such-protection"), Meaning::Warning);
         }
@@ -34,7 +47,14 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
             }
             change_masters(ui, masters);
         }
-        command => active.with_lab(|lab, session| lab.execute(session, command)),
+        command => {
+            let opens_text =
+                matches!(command, LabCommand::ChooseEntry(_) | LabCommand::ShowProtection(_));
+            active.with_lab(|lab, session| lab.execute(session, command));
+            if opens_text && is_covered_by_chart(ui) {
+                ui.show(View::Lesson);
+            }
+        }
     }
     show_account(ui);
 }
@@ -42,27 +62,62 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
 fn change_masters(ui: &mut Ui, masters: u32) {
     let Some(active) = &ui.active else { return };
     match active.view().lab.with_masters(&active.session, masters) {
-        Ok(Some((session, lab))) => {
-            let original =
-                ui.newer_lesson.clone().unwrap_or_else(|| active.session.scenario().clone());
-            ui.attach(session, Opening::New);
-            ui.newer_lesson = Some(original);
-            ui.in_session(|active| active.view_mut().lab = lab);
-        }
+        Ok(Some((session, lab))) => replace_session(ui, session, lab),
         Ok(None) => {}
         Err(error) => ui.notifier.show(error.to_string(), Meaning::Bad),
     }
 }
 
-fn save(ui: &mut Ui) {
-    let Some(active) = &mut ui.active else { return };
-    match active.with_lab(|lab, session| lab.save(session)) {
-        Ok(Some(file)) => {
-            ui.notifier.show(ui.locale.with("lab-saved", &[("file", file.into())]), Meaning::Good)
-        }
-        Ok(None) => ui.notifier.show(ui.locale.text("lab-nothing-yet"), Meaning::Warning),
-        Err(error) => ui.notifier.show(error.to_string(), Meaning::Bad),
+fn is_covered_by_chart(ui: &Ui) -> bool {
+    let context = ui.context(ScreenName::Account);
+    ui.stack.view() == View::Load && panes::chart_covers_story(&context, context.body)
+}
+
+/// Starting over still plays the scenario with which the learner began.
+pub(super) fn replace_session(ui: &mut Ui, session: Session, lab: Lab) {
+    let original = ui.newer_lesson.clone().or(ui.session().map(|it| it.scenario().clone()));
+    ui.attach(session, Opening::New);
+    ui.newer_lesson = original;
+    ui.in_session(|active| active.view_mut().lab = lab);
+}
+
+/// Returns what to tell the learner.
+fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
+    let Ui { active: Some(active), computer, locale, .. } = ui else {
+        return Err(ui.locale.text("lab-nothing-yet"));
+    };
+    if active.view().lab.draft.opened_with.is_some() {
+        return Err(locale.text("draft-editor-is-open"));
     }
+    active.session.look_at_present();
+
+    let is_free = |name: &String| {
+        active.session.cluster().workstation().read_file(&format!("{HOME}/{name}")).is_none()
+            && !computer.destination.has(name)
+    };
+    let name = what
+        .names(active)
+        .and_then(|mut all| all.find(is_free))
+        .ok_or_else(|| locale.text("lab-nothing-yet"))?;
+    let text = what
+        .text(active, &name, locale)
+        .map_err(|error| error.to_string())?
+        .ok_or_else(|| locale.text("lab-not-ended"))?;
+
+    let folder = computer.destination.create(&name, text.as_bytes(), locale)?;
+    let is_of_failure = what == Saved::Experiment && programme::shown(active).is_none();
+    if is_of_failure || folder.is_none() {
+        active.session.submit(Input::WriteFile { name: name.clone(), bytes: text.into_bytes() });
+    }
+    let folder = folder.unwrap_or_else(|| locale.text("save-simulated-home"));
+    let id = if is_of_failure {
+        "lab-saved"
+    } else if what == Saved::Experiment && has_typed_changes(active) {
+        "draft-saved-without-commands"
+    } else {
+        "save-done"
+    };
+    Ok(locale.sentence(id, &[("files", &name), ("folder", &folder)]))
 }
 
 /// Carries out a line if it is one of the lab's words, and returns whether it is.

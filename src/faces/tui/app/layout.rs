@@ -6,6 +6,7 @@ use ratatui::layout::Rect;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::target::Body;
 use podlab_terminal::Terminal;
@@ -23,6 +24,8 @@ const FRAMED_COLUMNS_MIN: u16 = 78;
 const FRAMED_ROWS_MIN: u16 = 18;
 /// The rows that the story keeps above the shell.
 const BODY_ROWS_MIN: u16 = 3;
+/// Below an account, until the first command.
+const UNUSED_SHELL_ROWS: u16 = 3;
 /// Fewer rows show too little of a story or a picture, so a long output takes them too.
 const SHORTENED_BODY_ROWS_MIN: u16 = 8;
 /// The task of an exam takes its rows from an editor below it, down to this many. The rest scrolls.
@@ -129,7 +132,11 @@ impl Layout {
             Some(story) => body.height.saturating_sub(story.rows),
             None => share.saturating_sub(long_task),
         };
-        let shell_rows = wanted.max(SHELL_ROWS_MIN);
+        let is_unused = lab == Some(Shown::Account)
+            && preferences.keyboard == Keyboard::Shell
+            && !preferences.has_chosen_shell_rows()
+            && context.active.is_some_and(|it| it.commands().next().is_none());
+        let shell_rows = if is_unused { UNUSED_SHELL_ROWS } else { wanted.max(SHELL_ROWS_MIN) };
         let shell = Rect { y: footer.y, height: 0, ..area };
         Self { header, body, task, shell, footer, ..Self::default() }
             .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
@@ -194,6 +201,7 @@ impl Layout {
                 halves().side.unwrap_or_else(|| below_task(context, body))
             }
             (name, _) if name.replaces_story() => halves().story,
+            (ScreenName::Load, _) if panes::chart_covers_story(context, body) => body,
             (name, _) => match halves() {
                 Halves { side: Some(side), .. } if panes::is_beside_story(name) => side,
                 Halves { side: Some(side), .. } if side.width >= FRAMED_COLUMNS_MIN => side,

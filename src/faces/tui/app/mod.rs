@@ -7,11 +7,13 @@
 //! | `screen_stack` | which screens are open |
 //! | `notifier` | which message is shown, and what the user has been told |
 //! | [`keyboard`] | the shell has the keyboard, and `?` opens the key sheet |
+//! | `literal_keys` | lets `? h` be typed with its space, and `?help` as a word |
 //! | `views` | which views the header names |
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
 //! | `session_command` | interrupts, faults and changes of time |
 //! | `lab` | opens the list of failures and the account |
+//! | `experiment` | edits an experiment, runs it again, and shows its end |
 //! | `host` | what the caller has to do for the API server and the user's shell |
 //! | [`computer`] | the learner's own files, and downloads |
 //! | `page` | what a web page shows and offers around the app |
@@ -44,6 +46,7 @@ pub mod demonstration;
 mod early_command;
 mod editing;
 pub mod exam_start;
+mod experiment;
 mod frame;
 pub mod history;
 mod host;
@@ -51,6 +54,7 @@ pub mod keyboard;
 pub(crate) mod lab;
 pub mod language;
 pub(crate) mod layout;
+mod literal_keys;
 pub(crate) mod long_output;
 mod mouse;
 mod no_suggestion;
@@ -144,6 +148,9 @@ impl App {
         let event = event.into();
         if matches!(event, Event::Key(_) | Event::Paste(_) | Event::Resize(..)) {
             self.mouse.forget();
+        }
+        if matches!(event, Event::Paste(_) | Event::Mouse { action: MouseAction::Press, .. }) {
+            self.ui.keys.literal = literal_keys::LiteralKeys::default();
         }
         self.ui.is_dirty |= self.ui.preview.note_input(!matches!(event, Event::Focus(false)));
 
@@ -246,6 +253,7 @@ impl App {
         self.ui.let_screen_work();
         lab::work(&mut self.ui);
         self.mouse.tick(wall_micros);
+        literal_keys::tick(&mut self.ui, wall_micros);
         self.choose_preview();
         self.ui.is_dirty |= self.ui.preview.tick(wall_micros, self.ui.preferences);
         if self.ui.computer.holds_time() {
@@ -356,6 +364,7 @@ impl App {
             || self.ui.screen_with_work().is_some()
             || lab::has_work(&self.ui)
             || self.ui.computer.needs_ticks()
+            || self.ui.keys.literal.needs_ticks()
             || self.ui.has_failed_to_save()
     }
 

@@ -1,12 +1,15 @@
 //! Carries out what acts on the open session: an interrupt, a fault, a change of its time.
 
 use podlab_app::action::TimeCommand;
+use podlab_app::guidance::question;
 use podlab_app::guidance::shortcut::{self, Travel};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::wording::fault_effect;
+use podlab_scenario::LessonAction;
 use podlab_session::Fault;
 
 use super::screen_stack::LESSON_DEPTH;
@@ -28,6 +31,24 @@ pub(super) fn interrupt(ui: &mut Ui) {
     } else {
         ui.execute(default_action::confirm(ui, "confirm-quit", UiCommand::Quit));
     }
+}
+
+/// A wrong guess is corrected before its step is left. The plain mode prints that afterwards.
+pub(super) fn perform(ui: &mut Ui, action: LessonAction) {
+    let leaves = matches!(action, LessonAction::Advance | LessonAction::Continue);
+    let is_held = leaves
+        && !ui.is_plain
+        && ui.preferences.keyboard != Keyboard::Script
+        && ui.session().is_some_and(|it| {
+            question::owes_correction(&ui.context(ScreenName::Lesson), it.lesson())
+        });
+    ui.in_session(|active| {
+        if is_held {
+            active.view_mut().untried_step = Some(active.session.lesson().shown());
+        } else {
+            active.session.perform(action);
+        }
+    });
 }
 
 pub(super) fn inject(ui: &mut Ui, fault: Fault) {

@@ -343,7 +343,7 @@ impl Ui {
             UiCommand::Time(command) => session_command::change_time(self, &command),
             UiCommand::Travel(travel) => session_command::travel(self, travel),
             UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
-            UiCommand::Lesson(action) => self.in_session(|active| active.session.perform(action)),
+            UiCommand::Lesson(action) => session_command::perform(self, action),
             UiCommand::TypeAtTerminal(number, bytes) => {
                 self.in_session(|active| active.session.type_at_terminal(number, bytes))
             }
@@ -362,6 +362,7 @@ impl Ui {
         keyboard::settle(self);
         super::reference::settle(self);
         super::lab::settle(self);
+        super::experiment::settle(self);
         super::views::settle(self);
         shell::settle(self);
         let is_demonstration = demonstration::is_open(self);
@@ -564,7 +565,7 @@ impl Ui {
         self.notifier.report_unsaved_attempt(error, &self.locale);
     }
 
-    fn save_progress(&mut self) {
+    pub(super) fn save_progress(&mut self) {
         let had_failed = self.lesson_list.save_error().is_some();
         self.lesson_list.merge_and_save();
 

@@ -72,8 +72,10 @@ pub(super) fn settle(ui: &mut Ui) {
         let is_box = matches!(screen.cover(&context), Cover::Box { .. } | Cover::Line);
         screen.name() != ScreenName::Prompt && !is_box
     });
+    let shows_lanes = ui.stack.view() == View::Load && podlab_app::lab::lanes::exist(&context);
     ui.in_session(|active| {
         let view = active.view_mut();
+        view.shows_lanes = shows_lanes;
         (view.shows_table, view.covers_lesson) = (shows_table, covers_lesson);
     });
 }

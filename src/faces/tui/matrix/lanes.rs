@@ -3,7 +3,9 @@
 use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
-use podlab_app::picture::lanes::{is_about_memory, is_dead, power, state, taint_key, taint_note};
+use podlab_app::picture::lanes::{
+    is_about_memory, is_dead, power, state, taint_key, taint_note, zone_name,
+};
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words;
@@ -209,7 +211,7 @@ fn draw_zones(pen: &mut Pen<'_>) {
         pen.write_at(to, pen.y, Ink::Faint.say(symbols.pick("╮", "+")));
         pen.write(
             Rect::new(from + 2, pen.y, to - from - 2, 1),
-            Ink::Muted.say(format!(" {zone} ")),
+            Ink::Muted.say(format!(" {} ", zone_name(pen.look, zone))),
         );
     }
     pen.y += 1;

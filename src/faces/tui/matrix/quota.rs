@@ -32,10 +32,22 @@ pub(super) fn draw_line(pen: &mut Pen<'_>, quota: &Quota) {
 
     let bar = look.meter(meter.used.milli, meter.hard.milli, 6, ink);
     let label = Ink::Muted.say("quota").and(Ink::Plain.say(&*quota.id.name));
+    if pen.picture.show.overview && !is_exhausted(meter) {
+        let short = Ink::Muted.say("quota");
+        let amounts = |head: Phrase| figure(look, meter).each(|it| head.clone().and(it));
+        let resource = Ink::Muted.say(&meter.resource);
+        let line = amounts(label.and(resource.clone()))
+            .or(amounts(short.clone().and(resource)))
+            .or(amounts(short));
+        pen.line(line, Some(&quota.id));
+        return;
+    }
+
     marks::draw_label(pen, label.or(Ink::Muted.say("quota")), bar, Some(&quota.id));
-    if is_exhausted(meter) || pen.picture.show.overview {
+    if is_exhausted(meter) {
+        // The band shows that this is not about the first node.
+        pen.sheet.fills.push((Rect::new(0, pen.y, pen.plan.width, 1), Tint::Band));
         let amounts = figure(look, meter);
-        let ink = if is_exhausted(meter) { Ink::Bad } else { Ink::Muted };
         pen.write(
             pen.plan.across(pen.y),
             ink.say(&meter.resource).and(amounts.clone()).or(amounts),

@@ -122,8 +122,13 @@ pub(super) fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee
         } else {
             let head = down.clone().and(name);
             let room = pen.label(top).width.saturating_sub(head.width() + 1);
-            // Whether requests are lost matters enough to reach into the lanes.
-            if traffic.width() > room && beside.is_none() {
+            // A loss is told in full. Other traffic reaches across the lanes only if no wording fits.
+            let is_too_wide = match client.traffic.lost {
+                0 => traffic.clone().whole(room).is_none(),
+                _ => traffic.width() > room,
+            };
+            if is_too_wide && beside.is_none() {
+                pen.sheet.fills.push((Rect::new(0, top, pen.plan.width, 1), Tint::Band));
                 beside = Some(traffic);
                 pen.line(head, None);
             } else {

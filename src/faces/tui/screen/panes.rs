@@ -22,6 +22,8 @@ pub(super) const STORY_BESIDE_MIN: u16 = 80;
 const REFERENCE_COLUMNS: u16 = 52;
 const LAB_COLUMNS_MIN: u16 = 40;
 const LAB_COLUMNS_MAX: u16 = 80;
+/// In fewer, the names of the lanes are cut.
+const CHART_COLUMNS_MIN: u16 = 78;
 /// A narrower picture is of no use.
 pub(super) const SIDE_COLUMNS_MIN: u16 = 30;
 
@@ -68,7 +70,13 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
         return story.max(REFERENCE_COLUMNS).min(body.width);
     }
     if shown_lab(context).is_some() {
-        let fitting = (body.width * 9 / 20).clamp(LAB_COLUMNS_MIN, LAB_COLUMNS_MAX);
+        let beside_chart = if view.shows_lanes {
+            body.width.saturating_sub(CHART_COLUMNS_MIN)
+        } else {
+            body.width
+        };
+        let fitting =
+            (body.width * 9 / 20).min(beside_chart).clamp(LAB_COLUMNS_MIN, LAB_COLUMNS_MAX);
         let chosen = preferences.chosen_story_columns(body.width);
         return chosen.unwrap_or(fitting).max(LAB_COLUMNS_MIN).min(body.width);
     }
@@ -84,6 +92,11 @@ pub(crate) fn story_columns(context: &ScreenContext<'_>, body: Rect) -> u16 {
     // An editor has at least half of the columns.
     let most = if is_editing { usual.max(body.width / 2) } else { body.width };
     measured.unwrap_or(usual).min(most)
+}
+
+pub(crate) fn chart_covers_story(context: &ScreenContext<'_>, body: Rect) -> bool {
+    let has_room = || halves(context, body).side.is_some_and(|it| it.width >= CHART_COLUMNS_MIN);
+    context.active.is_some_and(|it| it.view().shows_lanes) && !context.is_on_page() && !has_room()
 }
 
 pub(super) fn is_exam(context: &ScreenContext<'_>) -> bool {

@@ -77,6 +77,10 @@ fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
         let mut learner = Learner::at("lab", LARGE);
         learner.press(&format!("wait:5s {keys} wait:5s"));
         learner.click("Requests");
+        // A named failure has its lanes above the chart of requests.
+        if keys.contains("break") {
+            learner.press("? down");
+        }
         assert!(learner.panes().side.contains("power off"), "{}", learner.screen());
     }
 }
@@ -175,11 +179,11 @@ fn while_a_question_is_open_the_account_gives_nothing_away() {
 
     learner.run("fault node-down");
     learner.wait(SimDuration::from_secs(2));
-    assert_says(&mut learner, "The account would give this step away");
+    assert_says(&mut learner, "The report would give this step away");
 }
 
 /// Lets a skip or a repair run to its end.
-fn finish_work(learner: &mut Learner) {
+pub(super) fn finish_work(learner: &mut Learner) {
     while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
         learner.app.tick(0);
     }
@@ -223,12 +227,12 @@ fn an_experiment_shows_its_programme_and_keeps_every_account() {
     assert_says(&mut learner, "Both expectations are met.");
 
     // `podlab run broken-service` prints the same figure.
-    learner.press("? left");
-    assert_says(&mut learner, "Visitors lost 202 of 302 requests.");
+    learner.press("1 enter");
+    assert_says(&mut learner, "Visitors lost 201 of 302 requests.");
 
     // The programme is the story, so esc does not close it.
     learner.press("esc esc esc");
-    assert_says(&mut learner, "0:10 A Service selects no Pod");
+    assert_says(&mut learner, "A Service selects no Pod");
 }
 
 #[test]

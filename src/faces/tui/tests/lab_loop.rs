@@ -203,3 +203,9 @@ fn the_teachers_repair_reaches_a_seat_that_has_reloaded_since_its_failure() {
     assert_eq!(target_port_after(Deed::RepairLast), (usual.clone(), true));
     assert_eq!(target_port_after(Deed::RepairLast), (usual, false));
 }
+
+#[test]
+fn why_does_not_take_a_failed_command_of_the_lab_for_the_learners() {
+    let learner = after("volume-full");
+    assert_eq!(podlab_explain::diagnosis::last_failure(learner.session().cluster()), None);
+}

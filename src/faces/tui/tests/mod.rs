@@ -25,6 +25,7 @@ mod echo;
 mod every_screen;
 mod every_step;
 mod exam;
+mod experiment;
 mod first_hour;
 mod fit;
 mod goals;
@@ -43,6 +44,7 @@ mod mouse;
 mod newcomer;
 mod node_shell;
 mod picture_pane;
+mod printed_keys;
 mod question;
 mod reference;
 mod review;
@@ -240,7 +242,7 @@ fn the_owner_tree_leads_from_a_pod_to_its_job() {
 #[test]
 fn the_end_of_a_pod_is_told_moment_by_moment() {
     let deletes = "; 'delete pod --all --wait=false' enter esc > > > > > > t";
-    let shown = seen(deletes, LARGE);
+    let shown = seen(deletes, (120, 48));
     for expected in [
         "deleted by kubectl",
         "EndpointSlice of web",

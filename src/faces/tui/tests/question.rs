@@ -129,3 +129,28 @@ fn the_answer_waits_for_a_look_that_is_meant_to_fail() {
     let after = learner.screen();
     assert!(after.contains("Every namespace"), "{after}");
 }
+
+#[test]
+fn a_wrong_guess_is_corrected_also_if_its_commands_are_skipped() {
+    let mut learner = super::learner::Learner::at("quota", (120, 50));
+    learner.session_mut().perform(podlab_scenario::LessonAction::Answer(0));
+    let mut last = learner.press("");
+    assert!(!last.contains("Not quite"), "{last}");
+    while learner.session().lesson().shown() == 0 {
+        last = learner.screen();
+        learner.press("enter");
+    }
+    assert!(last.contains("Not quite"), "{last}");
+}
+
+#[test]
+fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_step() {
+    let mut learner = Learner::at("quota", (120, 50));
+    learner.press("'1' enter");
+    learner.run("kubectl create quota small --hard=pods=2");
+    let screen = learner.press("wait:2s");
+    assert!(
+        screen.contains("Your guess is noted") && !screen.contains("exceeded quota"),
+        "{screen}"
+    );
+}

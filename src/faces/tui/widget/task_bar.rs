@@ -72,8 +72,7 @@ fn status(
     let met = |omitted: usize| {
         let mut pieces: Vec<Piece> = Vec::new();
         for words in &task.met[omitted..] {
-            let words = words.as_ref().map_or(String::new(), |words| format!(" {words}  "));
-            pieces.push((format!("{check}{words} "), context.style(Meaning::Good)));
+            pieces.push((format!("{check} {words}   "), context.style(Meaning::Good)));
         }
         pieces
     };

@@ -7,6 +7,7 @@ use podlab_classroom::teacher_client::Need;
 use podlab_engine::SimDuration;
 use podlab_scenario::Scenario;
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::experiment::is_stepless;
 
 use super::teacher::Teacher;
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
@@ -125,6 +126,7 @@ impl<'t> Situation<'t> {
             Obstacle::Question => locale.text("class-reason-question"),
             Obstacle::Goal => locale.text("class-reason-goal"),
             Obstacle::Hold => locale.text("class-reason-hold"),
+            Obstacle::Reading if is_stepless(self.lesson?) => locale.text("class-reason-watching"),
             Obstacle::Reading => locale.text("class-reason-reading"),
         })
     }

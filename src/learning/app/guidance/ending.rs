@@ -149,7 +149,9 @@ pub enum Sequel<'c> {
 
 /// `None` until the lesson is finished, and in a class whose teacher chooses.
 pub fn next_lesson<'c>(context: &Context<'c>) -> Option<NextLesson<'c>> {
-    let session = context.session().filter(|session| session.lesson().is_finished())?;
+    let is_watched = context.active?.view.lab.programme().is_some_and(|it| it.is_over());
+    let session =
+        context.session().filter(|session| session.lesson().is_finished() || is_watched)?;
     let language = context.language();
 
     if let Some(link) = context.class {

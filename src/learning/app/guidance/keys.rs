@@ -12,7 +12,7 @@ use crate::action::{Action, Resize};
 use crate::context::Context;
 use crate::keymap::{self, Danger, Entry, Topic};
 use crate::lab::state::Shown;
-use crate::lab::{account, programme};
+use crate::lab::{account, draft, programme};
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
@@ -235,9 +235,11 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
         return keys;
     }
     if let Some(programme) = programme::shown(active) {
-        if programme.items.iter().filter(|item| item.has_begun()).count() > 1 {
-            let name = context.symbols.pick("? ←→", "? left/right");
-            keys.push(Key::new(name, "key-other-account", None));
+        if seen.must_read_on && account::on_enter(context, active).is_none() {
+            keys.insert(0, Key::new("enter", "key-read-on", None));
+        }
+        if let count @ 1.. = programme.items.iter().filter(|item| item.has_begun()).count() {
+            keys.push(numbers(context, count, "key-other-account"));
         }
         keys.extend(from_shell(context, &[Action::Quit]));
         return keys;
@@ -258,6 +260,8 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
     ways.push(back_to_story());
     if !active.session.lesson().is_sandbox() {
         ways.reverse();
+    } else if account::on_enter(context, active).is_none() {
+        keys.insert(keys.len().min(2), ways.remove(0));
     }
     keys.extend(ways);
     keys
@@ -484,6 +488,7 @@ pub fn is_useless(context: &Context<'_>, action: &Action) -> bool {
 
     match action {
         _ if assessment::refusal(session, action).is_some() => true,
+        Action::EditExperiment => !draft::is_editable(context),
         Action::Resize(_) => context.is_on_page(),
         Action::Flag => running != Some(AssessmentKind::Exam),
         Action::Undo => lesson.assessment().is_some(),

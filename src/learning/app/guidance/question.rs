@@ -34,7 +34,15 @@ pub(super) fn awaits_trial(context: &Context<'_>, lesson: &Lesson) -> bool {
         .steps
         .get(shown)
         .filter(|step| is_prediction && step.goal.is_none());
-    step.is_some_and(|step| story_commands::is_untried(context, step))
+    let is_given_up = context.active.is_some_and(|it| it.view.untried_step == Some(shown));
+    !is_given_up && step.is_some_and(|step| story_commands::is_untried(context, step))
+}
+
+/// Whether the learner would leave the shown step without learning that their guess was wrong.
+#[must_use]
+pub fn owes_correction(context: &Context<'_>, lesson: &Lesson) -> bool {
+    let answer = lesson.steps().get(lesson.shown()).and_then(|step| step.answer);
+    answer.is_some_and(|it| !it.is_right) && awaits_trial(context, lesson)
 }
 
 /// The block of a step's text that its question stands before: the last one whose commands change

@@ -1,5 +1,6 @@
 //! What the screen must not show yet, because the learner is to guess it or to find it.
 
+use podlab_model::Kind;
 use podlab_scenario::Lesson;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::staging::Staging;
@@ -27,7 +28,10 @@ pub fn is_puzzle(lesson: &Lesson) -> bool {
 pub(crate) fn is_veil_down(lesson: &Lesson) -> bool {
     let (steps, shown) = (&lesson.scenario().spec().steps, lesson.shown());
     let veil = |step| Staging::of(lesson.scenario(), step).and_then(|it| it.veil.as_ref());
+    let is_of_namespaces = veil(shown).into_iter().flatten().all(|it| it.0.kind == Kind::Namespace);
     match steps.get(shown) {
+        // These belong to a later step, and not to the question.
+        Some(step) if is_of_namespaces && step.goal.is_none() && step.predict.is_some() => true,
         _ if shown + 1 < steps.len() && veil(shown) == veil(shown + 1) => true,
         Some(step) if step.predict.is_some() => lesson.shown_question().is_some(),
         _ => is_unsolved(lesson),

@@ -120,7 +120,16 @@ pub(super) fn is_untried(context: &Context<'_>, step: &Step) -> bool {
     }
 
     let scene = commands_in(&[text_of(&text.opening())]);
-    let sets_scene = |line: &str| scene.iter().any(|command| is_entered_as(&command.line, line));
+    // A slip in a command of the scene, such as a missing namespace, is no trial either.
+    let has_verb = |commands: &[StoryCommand], line: &str| {
+        commands
+            .iter()
+            .any(|it| it.line.split_whitespace().nth(1) == line.split_whitespace().nth(1))
+    };
+    let sets_scene = |line: &str| {
+        scene.iter().any(|command| is_entered_as(&command.line, line))
+            || has_verb(&scene, line) && !has_verb(&trial, line)
+    };
     entered.iter().all(|it| it.has_failed || sets_scene(&it.line) || only_looks(&it.line))
 }
 

@@ -6,6 +6,7 @@ use podlab_scenario::{Language, Lesson};
 
 use crate::action::View;
 use crate::context::Context;
+use crate::lab::lanes;
 use crate::tab::Tab;
 
 /// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
@@ -22,7 +23,11 @@ pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
         (Tab::Story, !has_side || !has_cluster),
         (Tab::Hall, has_cluster && context.hall().is_some()),
         (Tab::Cluster, has_cluster),
-        (Tab::Requests, context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())),
+        (
+            Tab::Requests,
+            context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())
+                || lanes::exist(context),
+        ),
         (Tab::Messages, has_messages),
     ];
     all.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect()

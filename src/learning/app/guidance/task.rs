@@ -14,8 +14,8 @@ pub struct Task {
     /// The text id of the word before the title.
     pub label: &'static str,
     pub title: String,
-    /// The parts of the goal that hold, each in its author's words if it has any.
-    pub met: Vec<Option<String>>,
+    /// The parts of the goal that hold, as far as their author has words for that.
+    pub met: Vec<String>,
     pub next: Next,
 }
 
@@ -130,15 +130,15 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
     Task { label, title, met, next }
 }
 
-fn met(context: &Context<'_>, lesson: &Lesson, step: usize) -> Vec<Option<String>> {
+fn met(context: &Context<'_>, lesson: &Lesson, step: usize) -> Vec<String> {
     let parts = lesson.scenario().goal_parts(step);
     let holding = match lesson.unmet(step) {
         Some(Unmet::Part(first_unmet)) => first_unmet,
         Some(Unmet::Hold) => parts.len(),
         _ => 0,
     };
-    let words = parts.iter().take(holding).map(met_text);
-    words.map(|text| text.map(|text| context.read(text).replace('`', ""))).collect()
+    let words = parts.iter().take(holding).filter_map(met_text);
+    words.map(|text| context.read(text).replace('`', "")).collect()
 }
 
 /// An exam tells nothing of what is met.

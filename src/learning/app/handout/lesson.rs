@@ -1,6 +1,7 @@
 //! The pages of one lesson, exam, night on call or Killercoda scenario.
 
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::experiment::{is_experiment, is_stepless};
 use podlab_scenario::pages::document::Content;
 use podlab_scenario::pages::{Document, PageKind, Pages};
 use podlab_scenario::spec::{Goal, ScenarioSpec, Step};
@@ -54,8 +55,12 @@ pub(super) fn article(writer: Writer<'_>, walk: &Walkthrough, place: Place) -> S
     html += &match (scenario.pages(), scenario.spec().assessment) {
         (Some(pages), _) => article.pages(pages),
         (None, Some(rules)) => article.assessment(rules.kind),
+        _ if is_stepless(scenario) => article.figure(0, "handout-picture-of-start"),
         (None, None) => (0..walk.steps.len()).map(|step| article.step(step)).collect(),
     };
+    if is_experiment(scenario) {
+        html += &super::experiment::timeline(writer, &walk.start);
+    }
     html.extend(article.notes.map(Notes::ending));
 
     let language = writer.language_of(&scenario.spec().title);

@@ -1,17 +1,20 @@
 //! Lessons as one HTML page to print, for learners or for their teacher.
 //!
 //! **Invariants.** The page loads nothing and runs nothing. What is secret is not in a learners'
-//! page at all, so all of it is written by `teacher`, but for the notes on the `cover`.
+//! page at all, so all of it is written by `teacher`, but for the notes on the `cover`
+//! and the report of an `experiment`.
 //!
 //! | module | its job |
 //! |---|---|
 //! | `walkthrough` | plays a lesson, for its pictures |
 //! | `cover` | the title, the contents and the terms of several lessons |
 //! | `lesson` | the pages of one lesson |
+//! | `experiment` | a timeline, and its report |
 //! | `teacher` | answers, hints, solutions, mistakes and the debrief |
 //! | `writer` [`html`] | words, Markdown and pictures as HTML |
 
 mod cover;
+mod experiment;
 pub mod html;
 mod lesson;
 mod teacher;
@@ -22,6 +25,7 @@ use std::sync::Arc;
 
 use podlab_picture::{Mark, Picture};
 use podlab_scenario::course::Course;
+use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::{LanguageTag, RunError, Scenario};
 
 use crate::context::Context;
@@ -139,6 +143,10 @@ fn head(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
         let words = format!("{place}{} · {edition}", writer.plain(&lesson.spec().title));
         pages += &format!("#lesson-{number} {{ page: lesson-{number}; }}\n");
         pages += &format!("@page lesson-{number} {}\n", foot(&words));
+    }
+
+    if lessons.iter().any(|it| is_experiment(it)) {
+        pages += crate::lab::report_file::STYLE;
     }
 
     format!(

@@ -19,6 +19,7 @@ const PATIENCE: SimDuration = SimDuration::from_secs(40);
 const SOLVED_WITHIN: SimDuration = SimDuration::from_secs(300);
 
 pub(super) struct Walkthrough {
+    pub(super) start: Run,
     /// As it is at the end.
     pub(super) run: Run,
     /// One for each step of the lesson.
@@ -68,7 +69,7 @@ impl Walkthrough {
 
     fn begin(run: Run, seed: Seed, audience: Audience) -> Self {
         let steps = run.lesson().steps().iter().map(|_| Visit::default()).collect();
-        let mut walk = Self { run, steps, end: None, seed, audience, begun: 0 };
+        let mut walk = Self { start: run.clone(), run, steps, end: None, seed, audience, begun: 0 };
         walk.look();
         walk
     }

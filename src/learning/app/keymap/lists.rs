@@ -12,6 +12,7 @@ pub(super) fn home() -> Vec<Entry> {
     vec![
         entry(key(KeyCode::Enter), Action::Enter, "key-play", scope, 0),
         entry(letter('x'), Action::OpenLab, "key-lab", scope, 2),
+        entry(letter('e'), Action::ListExperiments, "key-experiments", scope, 2),
         entry(letter('/'), Action::Filter, "key-search", scope, 1),
         entry(key(KeyCode::Esc), Action::Back, "key-end-search", scope, 9),
         entry(key(KeyCode::Tab), Action::NextPane, "key-paths", scope, 1),
@@ -63,6 +64,8 @@ pub(super) fn lab() -> Vec<Entry> {
         risky(letter('a'), Action::RunAgain, "key-lab-again", account, 1),
         risky(letter('p'), Action::Repair, "key-lab-repair", account, 1),
         entry(letter('s'), Action::SaveRun, "key-lab-save", account, 2),
+        entry(letter('o'), Action::SaveReport, "key-lab-report", account, 2),
+        entry(letter('e'), Action::EditExperiment, "key-edit", account, 1),
         entry(letter('l'), Action::OpenLesson, "key-lab-lesson", account, 1),
         entry(letter('w'), Action::Why, "key-why", account, 1),
     ]

@@ -262,5 +262,8 @@ pub fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
     });
     // A narrow footer has room only for the first.
     let [first, second] = if cure(lab).is_some() { [repair, again] } else { [again, repair] };
-    [enter.map(Offer::enter), first, second, lesson, save].into_iter().flatten().collect()
+    [enter.map(Offer::enter), first, second, lesson, save, has_result.then_some(Offer::REPORT)]
+        .into_iter()
+        .flatten()
+        .collect()
 }

@@ -44,6 +44,10 @@ impl Chart {
         let unchanged =
             if plan.repeat.is_some() { "lab-no-further-change" } else { "lab-unchanged" };
         let mut first = Bar::of(locale, locale.text(unchanged), comparison, None);
+        if let Some(workload) = comparison.sole_workload() {
+            let alone = locale.sentence("lab-note-alone", &[("name", &workload.name)]);
+            first.note = format!("{} {alone}", first.note).trim_start().to_owned();
+        }
         if comparison.is_faster_than_account() && first.note.is_empty() {
             first.note = locale.text("lab-note-cached");
         }
@@ -71,11 +75,16 @@ impl Chart {
         });
 
         let conclusion = comparison.conclusion();
+        let mut last = conclusion.map(|it| conclude(locale, plan, it));
+        if let (Some(last), Some(workload)) = (&mut last, comparison.sole_workload()) {
+            last.text = locale
+                .sentence("lab-end-alone", &[("first", &last.text), ("name", &workload.name)]);
+        }
         Self {
             heading: locale.text("lab-same-with"),
             measure: locale.text(measure(comparison.cost())),
             bars: [first].into_iter().chain(others).collect(),
-            conclusion: conclusion.map(|it| conclude(locale, plan, it)),
+            conclusion: last,
             is_needless: matches!(conclusion, Some(Conclusion::Harmless))
                 || comparison.alternatives.is_empty(),
         }
@@ -220,6 +229,7 @@ fn conclude(locale: &Locale, plan: &Plan, conclusion: Conclusion<'_>) -> Sentenc
     let (id, protection, meaning) = match conclusion {
         Conclusion::Harmless => ("lab-end-harmless", None, Meaning::Text),
         Conclusion::Prevents(it) => ("lab-end-prevents", Some(it), Meaning::Good),
+        Conclusion::Shields(it) => ("lab-end-shields", Some(it), Meaning::Good),
         Conclusion::HelpsMost(it) => ("lab-end-helps-most", Some(it), Meaning::Text),
         Conclusion::OnlyCures(it) => ("lab-end-only-cures", Some(it), Meaning::Text),
         Conclusion::LosesData => ("lab-end-loses-data", None, Meaning::Bad),

@@ -36,6 +36,7 @@ pub fn name(kind: &HarmKind) -> &'static str {
         HarmKind::NoReadyPod { .. } => "no-ready-pod",
         HarmKind::FewReplicas { .. } => "few-replicas",
         HarmKind::Unreachable { .. } => "unreachable",
+        HarmKind::Slow { .. } => "slow",
         HarmKind::CommandFailed => "command-failed",
         HarmKind::RequestsLost { .. } => "requests-lost",
         HarmKind::Lasts => "lasts",
@@ -71,6 +72,7 @@ fn text(locale: &Locale, prefix: &str, harm: &Harm) -> String {
             };
             values.extend([("count", (*pods).into()), ("status", status.into())]);
         }
+        HarmKind::Slow { millis, .. } => values.push(("millis", count(*millis).into())),
         HarmKind::Crashed { times } => values.push(("count", (*times).into())),
         HarmKind::FewReplicas { ready, wanted, .. } => {
             values.extend([("ready", (*ready).into()), ("wanted", (*wanted).into())])

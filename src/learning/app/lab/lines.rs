@@ -67,6 +67,10 @@ impl Line {
         if following.iter().all(|line| line.sentence().text != text) {
             lines.push(Self::plain(at, text, Meaning::Text));
         }
+        if let Some(victims) = plan.victims {
+            let values = [("count", victims.count.into()), ("ready", victims.ready.into())];
+            lines.push(Self::plain(at, locale.with("lab-victims", &values), Meaning::Text));
+        }
         if let (Target::Node, None, Some(node)) =
             (plan.failure.target, plan.site.focus(), &plan.target)
         {

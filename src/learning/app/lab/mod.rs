@@ -6,9 +6,13 @@
 //! | [`time_chart`] | the lanes of a recording on one time axis |
 //! | [`report`] [`chart`] | an account and a comparison in sentences and bars |
 //! | [`overview`] [`sections`] [`results`] [`standing`] | an experiment in words: its cluster, its course, what each entry has cost, and its end |
+//! | [`table`] [`closing`] [`variants`] | tables: what the entries have cost, and the same in other set-ups |
+//! | [`report_file`] | all that as one HTML file, or as JUnit |
 //! | [`state`] | follows the open session, skips ahead, and starts the lab's scripts |
 //! | `repairs` | repairs what is broken and applies a protection, before the next failure |
 //! | [`dial`] [`runs`] | the value of a protection that one can change, and the runs of a failure side by side |
+//! | [`lanes`] | the chart and the table as a view |
+//! | [`draft`] [`saving`] | the file of an experiment while it is edited; what can be saved |
 //! | [`typed`] | the words `again`, `protect`, `repair` and `save` |
 //! | [`pane`] | the blocks that the terminal and the page draw in the place of the story |
 //! | [`list`] [`account`] [`programme`] | the panes: what can be broken, what has happened, and the course of an experiment |
@@ -16,10 +20,14 @@
 //! | [`plain`] | the account as lines that are printed once |
 
 pub mod account;
+pub mod assumptions;
 pub mod board;
 pub mod chart;
+pub mod closing;
 pub mod dial;
+pub mod draft;
 pub mod harms;
+pub mod lanes;
 pub mod lines;
 pub mod list;
 pub mod overview;
@@ -28,11 +36,15 @@ pub mod plain;
 pub mod programme;
 mod repairs;
 pub mod report;
+pub mod report_file;
 pub mod results;
 pub mod runs;
+pub mod saving;
 pub mod sections;
 pub mod standing;
 pub mod state;
+pub mod table;
 pub mod time_chart;
 pub mod typed;
+pub mod variants;
 pub mod words;

@@ -25,7 +25,7 @@ pub struct Row {
     pub remarks: String,
 }
 
-/// The machines and the visitors.
+/// The machines, and the visitors that the scenario has.
 #[must_use]
 pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Vec<String> {
     let masters = cluster.control_plane_nodes().len();
@@ -34,7 +34,11 @@ pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Vec
         locale.with("experiment-machines", &[("masters", masters.into()), ("nodes", nodes.into())]);
 
     let mut sentences = vec![machines];
-    sentences.extend(cluster.loads().iter().map(|load| visitors(locale, cluster, load)));
+    let own = cluster
+        .loads()
+        .iter()
+        .filter(|it| podlab_cluster::entrance_of(cluster, &it.spec).is_none());
+    sentences.extend(own.map(|load| visitors(locale, cluster, load)));
     if cluster.loads().is_empty() {
         // Only a file without steps gets visitors that it does not ask for.
         let advice =
@@ -53,7 +57,13 @@ pub fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> String {
     let url = format!("{scheme}://{}{port}{}", spec.host, spec.path.trim_end_matches('/'));
 
     let node = cluster.node_of(spec);
-    let id = if node.is_some() { "experiment-visitors" } else { "experiment-visitors-outside" };
+    let id = if node.is_some() {
+        "experiment-visitors"
+    } else if podlab_cluster::entrance_of(cluster, spec).is_some() {
+        "assumed-visitors"
+    } else {
+        "experiment-visitors-outside"
+    };
     let node = node.as_deref().unwrap_or_default().to_owned();
     locale.with(id, &[("rate", spec.rate.into()), ("url", url.into()), ("node", node.into())])
 }
@@ -65,6 +75,11 @@ pub fn troubles(locale: &Locale, cluster: &Cluster) -> Vec<String> {
     let mut causes = Vec::new();
     let mut sentences = Vec::new();
     for found in unwell(cluster, TROUBLES_MAX).iter().map(|subject| diagnose(cluster, subject)) {
+        // Where no visitor misses them, the author wants no Pods yet.
+        if found.symptom().finding.id == "workload-zero" {
+            continue;
+        }
+
         // A Service, its Deployment and their visitors mostly have one cause between them.
         let [symptom, cause] = [found.symptom(), found.cause()]
             .map(|it| locale.finding(&secrets.hide_in(it.finding.clone())));

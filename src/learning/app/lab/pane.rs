@@ -96,6 +96,9 @@ pub struct Offer {
 }
 
 impl Offer {
+    pub(super) const REPORT: Self =
+        Self { key: Key::SaveReport, name: "? o", hint: "key-lab-report" };
+
     pub(super) fn enter(hint: &'static str) -> Self {
         Self { key: Key::Enter, name: "enter", hint }
     }

@@ -123,9 +123,14 @@ impl PrintedAccount {
             blocks.extend(lines.into_iter().map(Block::Text));
         }
 
-        let end = results::conclusion(locale, programme).filter(|_| programme.is_over());
-        let end = end.filter(|it| self.entries.insert((programme.items.len(), it.text.clone())));
-        blocks.extend(end.map(|it| Block::Text(it.text)));
+        if programme.is_over() {
+            let end = results::ending(locale, programme)
+                .into_iter()
+                .chain(results::conclusion(locale, programme));
+            let new =
+                end.filter(|it| self.entries.insert((programme.items.len(), it.text.clone())));
+            blocks.extend(new.map(|it| Block::Text(it.text)));
+        }
         blocks
     }
 

@@ -1,14 +1,23 @@
 //! The pane of an experiment: its entries, with the account of one of them unfolded.
 
 use podlab_lab::{Item, Programme};
+use podlab_scenario::format::ScenarioSpec;
+use podlab_scenario::schedule::Deed;
 
 use super::pane::{LabBlock, Offer, Pane, RowLook};
 use super::report::Report;
 use super::results::{self, Summary};
-use super::{overview, words};
+use super::{draft, overview, words};
 use crate::context::Context;
+use crate::guidance::ending;
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
+use crate::web::command::Key;
+
+const EDIT: Offer = Offer { key: Key::EditExperiment, name: "? e", hint: "key-edit" };
+const SAVE: Offer = Offer { key: Key::SaveRun, name: "? s", hint: "key-experiment-save" };
+const AGAIN: Offer = Offer { key: Key::RunAgain, name: "? a", hint: "key-lab-again" };
+const NEXT: Offer = Offer { key: Key::Lesson, name: "? l", hint: "key-experiment-next" };
 
 /// The programme, if it is what the lab's pane shows.
 #[must_use]
@@ -17,11 +26,12 @@ pub fn shown(active: &ActiveSession) -> Option<&Programme> {
     if lab.shows_own_failure { None } else { lab.programme() }
 }
 
-/// The entry that the learner has chosen, or else the last that has begun.
+/// The entry that the learner has chosen, or else the last that has begun. At the end, all are folded.
 #[must_use]
 pub fn chosen(active: &ActiveSession, programme: &Programme) -> Option<usize> {
     let latest = programme.items.iter().rposition(Item::has_begun)?;
-    Some(active.view.lab.chosen_entry.map_or(latest, |chosen| chosen.min(latest)))
+    let chosen = active.view.lab.chosen_entry.map(|chosen| chosen.min(latest));
+    chosen.or((!programme.is_over()).then_some(latest))
 }
 
 /// The account of the chosen entry. A click on its moment number `n` selects `items.len() + n`.
@@ -37,17 +47,29 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
     let (session, chosen) = (&active.session, chosen(active, programme));
     let spec = programme.scenario.spec();
 
+    if let Some(mistake) = &active.view.lab.draft.mistake {
+        let (title, blocks) = (context.text("draft-mistake"), mistake.blocks(context, session));
+        return Pane { title, blocks, offers: vec![EDIT, SAVE], ..Pane::default() };
+    }
+
     let mut blocks = Vec::new();
     if chosen.is_none() {
         let summary = (!spec.summary.is_empty()).then(|| context.read(&spec.summary).to_owned());
         blocks.extend(summary.map(|text| LabBlock::say(text, Meaning::Text)));
-        let cluster = overview::sentences(context.locale, &programme.scenario, session.cluster());
+        let mut cluster =
+            overview::sentences(context.locale, &programme.scenario, session.cluster());
+        cluster.extend(super::assumptions::sentences(context.locale, session.cluster()));
         blocks.push(LabBlock::say(cluster.join(" "), Meaning::Muted));
     }
 
     let next = programme.items.iter().position(|item| !item.has_begun());
     for (index, item) in programme.items.iter().enumerate() {
-        let title = results::title(context.locale, programme, item);
+        let mut title = results::title(context.locale, programme, item);
+        if let Deed::Break(wanted) = &item.cue.deed
+            && let Some(target) = &wanted.target
+        {
+            title = format!("{target}: {title}");
+        }
         let is_chosen = chosen == Some(index);
         blocks.push(LabBlock::Row {
             index,
@@ -66,10 +88,18 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
         }
     }
 
-    if let Some(end) =
-        results::conclusion(context.locale, programme).filter(|_| programme.is_over())
-    {
-        blocks.push(LabBlock::Paragraph { sentences: vec![end] });
+    if programme.is_over() && chosen.is_none() {
+        blocks
+            .push(LabBlock::Paragraph { sentences: results::headline(context.locale, programme) });
+        let recording = programme.recording();
+        if recording.requests_in(recording.period()).lost > 0 {
+            blocks.push(LabBlock::say(context.text("experiment-has-suggestions"), Meaning::Muted));
+        } else if active.view.lab.draft.last_run.is_some() {
+            blocks.push(LabBlock::say(context.text("experiment-is-one-run"), Meaning::Muted));
+        }
+    }
+    if chosen.is_none() && !ScenarioSpec::of(&programme.scenario).variants.is_empty() {
+        blocks.push(LabBlock::say(context.text("experiment-has-variants"), Meaning::Muted));
     }
 
     // A long account scrolls the rows out of sight, so the title says what comes next.
@@ -81,7 +111,7 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
         }
         None => context.read(&spec.title).to_owned(),
     };
-    Pane { title, blocks, offers: offers(active, programme), ..Pane::default() }
+    Pane { title, blocks, offers: offers(context, active, programme), ..Pane::default() }
 }
 
 fn countdown(context: &Context<'_>, active: &ActiveSession, item: &Item) -> String {
@@ -105,16 +135,27 @@ fn state(context: &Context<'_>, item: &Item) -> String {
         (_, None) => String::new(),
     };
     match is_met {
+        // Beside lost requests, a tick would look like praise for them.
+        Some(true) if requests_lost > Some(0) => cost,
         Some(true) => format!("{cost} {}", context.symbols.symbol(Meaning::Good)),
         Some(false) => format!("{cost} {}", context.symbols.symbol(Meaning::Bad)),
         None => cost,
     }
 }
 
-fn offers(active: &ActiveSession, programme: &Programme) -> Vec<Offer> {
+fn offers(context: &Context<'_>, active: &ActiveSession, programme: &Programme) -> Vec<Offer> {
     if active.session.is_in_the_past() {
-        vec![Offer::enter("key-present")]
-    } else {
-        Vec::from_iter((!programme.is_over()).then(|| Offer::enter("key-lab-skip")))
+        return vec![Offer::enter("key-present")];
     }
+
+    let (is_over, is_editable) = (programme.is_over(), draft::is_editable(context));
+    let all = [
+        (!is_over).then(|| Offer::enter("key-lab-skip")),
+        ending::next_lesson(context).map(|_| NEXT),
+        is_editable.then_some(EDIT),
+        is_over.then_some(SAVE),
+        is_over.then_some(Offer::REPORT),
+        (is_over && is_editable).then_some(AGAIN),
+    ];
+    all.into_iter().flatten().collect()
 }

@@ -3,7 +3,7 @@
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 use podlab_lab::{Account, Ending, HarmKind, Unmeasured};
-use podlab_scenario::failure::{Cost, Plan};
+use podlab_scenario::failure::{Cost, Plan, Target};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -102,6 +102,7 @@ impl Report {
         if let Some(ending) = account.ending() {
             result.extend(costs(locale, plan, account));
             result.extend(conclusion(locale, account, ending));
+            result.extend(on_stand_ins(locale, plan, account));
         }
         Self {
             earlier: account.earlier.as_ref().map(|finding| earlier(locale, finding)),
@@ -189,7 +190,11 @@ fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentenc
     {
         say(locale.sentence("lab-stopped", &[("time", &time(locale, stop.took))]), Meaning::Good);
     }
-    if outcome.has(&HarmKind::DataLost) && plan.is_some_and(|it| it.site.replicas() > Some(1)) {
+    let is_own_data_lost = outcome.harms.iter().any(|it| {
+        it.kind == HarmKind::DataLost
+            && (it.object == account.focus || plan.is_some_and(|plan| plan.target == it.object))
+    });
+    if is_own_data_lost && plan.is_some_and(|it| it.site.replicas() > Some(1)) {
         say(locale.text("lab-data-may-have-copies"), Meaning::Warning);
     }
     sentences
@@ -216,7 +221,7 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
     };
 
     let outcome = &account.outcome;
-    let mut sentences = match ending {
+    match ending {
         // That the Pods are back is beside the point then.
         Ending::Recovered { .. } if outcome.has(&HarmKind::DataLost) => Vec::new(),
         Ending::Recovered { after } if account.is_bystander => {
@@ -228,7 +233,11 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
         Ending::Recovered { after } if whole_seconds(*after) > 0 => {
             vec![timed("lab-recovered", *after, Meaning::Good)]
         }
-        Ending::Recovered { .. } if !outcome.harms.is_empty() || account.doubt.is_some() => {
+        Ending::Recovered { .. }
+            if !outcome.harms.is_empty()
+                || account.doubt.is_some()
+                || outcome.requests_lost.gap == Some(Unmeasured::Unreached) =>
+        {
             Vec::new()
         }
         Ending::Recovered { .. } if account.earlier.is_some() => {
@@ -239,14 +248,19 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
         Ending::Open { findings } => {
             because(timed("lab-open", outcome.watched, Meaning::Bad), findings)
         }
-    };
-
-    let images = account.stand_ins.join(", ");
-    if !images.is_empty() {
-        sentences.push(Sentence::new(
-            locale.sentence("lab-stand-in", &[("images", &images)]),
-            Meaning::Warning,
-        ));
     }
-    sentences
+}
+
+/// A failure of the whole cluster neither stops nor starts them.
+fn on_stand_ins(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Option<Sentence> {
+    let is_general =
+        plan.is_some_and(|it| matches!(it.failure.target, Target::Master | Target::Cluster));
+    if is_general || account.stand_ins.is_empty() {
+        return None;
+    }
+    let (images, time) = (account.stand_ins.join(", "), time(locale, account.stand_in_start));
+    Some(Sentence::new(
+        locale.sentence("lab-stand-in", &[("images", &images), ("time", &time)]),
+        Meaning::Warning,
+    ))
 }

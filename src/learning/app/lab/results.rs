@@ -5,9 +5,9 @@ use podlab_lab::{Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasu
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
-use super::harms;
 use super::report::{Moment, Report, Sentence, earlier};
 use super::words::{self, time, whole_seconds};
+use super::{harms, standing};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
 
@@ -41,6 +41,11 @@ pub fn title(locale: &Locale, programme: &Programme, item: &Item) -> String {
             Err(_) => wanted.failure.clone(),
         },
         Deed::Fault(fault) => format!("fault {}", fault_syntax::to_text(fault)),
+        Deed::AddNodes(names) => format!("addNodes {}", names.join(", ")),
+        Deed::Check(source) => {
+            let source = programme.recording().secrets.hide(source);
+            format!("check {}", Vec::from_iter(source.split_whitespace()).join(" "))
+        }
         Deed::Change(commands) => {
             let mut lines = commands.iter().flat_map(|it| it.lines());
             let first = lines.next().unwrap_or_default();
@@ -69,6 +74,23 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
             let earlier = item.earlier().map(|finding| earlier(locale, finding));
             Report { earlier, result: vec![Sentence::new(text, Meaning::Bad)], ..Report::default() }
         }
+        (None, None) if let Some(checked) = item.checked() => {
+            let mut report = Report::default();
+            let (id, meaning) = match item.verdicts()[0].measured {
+                Ok(Figure::Flag(true)) => ("experiment-check-holds", Meaning::Good),
+                Ok(_) => ("experiment-check-fails", Meaning::Bad),
+                Err(reason) => (reason_id(reason), Meaning::Bad),
+            };
+            report
+                .result
+                .push(Sentence::new(locale.sentence(id, &[("clock", &clock(item))]), meaning));
+            if meaning == Meaning::Bad {
+                report.result.extend(
+                    checked.values.iter().map(|it| Sentence::new(it.clone(), Meaning::Text)),
+                );
+            }
+            return report;
+        }
         (None, None) => {
             let wait = item.has_begun().then(|| locale.text("lab-preparing"));
             Report { wait, ..Report::default() }
@@ -81,7 +103,8 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
     report
 }
 
-pub(super) fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
+#[must_use]
+pub fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
     let expected = expectation(locale, verdict);
     let text = match verdict.measured {
         Ok(figure) => {
@@ -98,9 +121,9 @@ pub(super) fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
 }
 
 /// `requestsLost at most 0`
-fn expectation(locale: &Locale, verdict: &Verdict) -> String {
+pub(super) fn expectation(locale: &Locale, verdict: &Verdict) -> String {
     let id = match verdict.expected {
-        Figure::Amount(_) => "experiment-at-most",
+        Figure::Amount(_) | Figure::Share(_) | Figure::Millis(_) => "experiment-at-most",
         Figure::Code(_) | Figure::Flag(_) => "experiment-equal",
     };
     locale.sentence(id, &[("cost", verdict.cost), ("value", &verdict.expected.to_string())])
@@ -120,6 +143,9 @@ fn reason_id(reason: Unmeasured) -> &'static str {
         Unmeasured::NoWorkload => "experiment-why-no-workload",
         Unmeasured::NoStop => "experiment-why-no-stop",
         Unmeasured::NoCheck => "experiment-why-no-check",
+        Unmeasured::NoAnswers => "experiment-why-no-answers",
+        Unmeasured::NoData => "experiment-why-no-data",
+        Unmeasured::EmptyList => "experiment-check-empty",
         Unmeasured::Lasts => "experiment-why-lasts",
         Unmeasured::Hidden => "experiment-why-hidden",
     }
@@ -131,6 +157,8 @@ impl Summary {
         let (name, written_target) = match &item.cue.deed {
             Deed::Break(wanted) => (wanted.failure.clone(), wanted.target.clone()),
             Deed::Fault(fault) => (fault.name().to_owned(), Some(fault.target())),
+            Deed::AddNodes(names) => ("addNodes".to_owned(), Some(names.join(", "))),
+            Deed::Check(_) => ("check".to_owned(), None),
             Deed::Change(commands) => {
                 let words = commands.iter().flat_map(|it| it.split_whitespace());
                 (Vec::from_iter(words.take(2)).join(" "), None)
@@ -144,6 +172,14 @@ impl Summary {
 
         let result = match item.account() {
             Some(account) => result(locale, item, account, &target),
+            None if let Some(checked) = item.checked() => {
+                let value = if checked.holds && checked.is_vacuous {
+                    locale.text("experiment-not-measured")
+                } else {
+                    checked.holds.to_string()
+                };
+                locale.sentence("brief-check", &[("value", &value), ("clock", &clock(item))])
+            }
             None if item.error().is_some() => locale.text("experiment-impossible"),
             None if item.has_begun() => locale.text("experiment-unfinished"),
             None => locale.text("experiment-not-begun"),
@@ -241,7 +277,7 @@ pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
         return Some(Sentence::new(text, Meaning::Bad));
     }
 
-    let verdicts = Vec::from_iter(programme.items.iter().flat_map(Item::verdicts));
+    let verdicts = programme.verdicts();
     let missed = verdicts.iter().filter(|it| !it.is_met()).count();
     let (id, meaning) = match missed {
         0 => ("experiment-all-met", Meaning::Good),
@@ -250,4 +286,32 @@ pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
 
     let values = [("missed", missed.into()), ("count", verdicts.len().into())];
     (!verdicts.is_empty()).then(|| Sentence::new(locale.with(id, &values), meaning))
+}
+
+/// What the visitors have lost in all, and the [`conclusion`].
+#[must_use]
+pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
+    let requests = programme.recording().requests_in(programme.recording().period());
+    let values = [("lost", &*words::count(requests.lost)), ("sent", &words::count(requests.sent))];
+    let meaning = if requests.lost == 0 { Meaning::Good } else { Meaning::Bad };
+    let total = (requests.sent > 0)
+        .then(|| Sentence::new(locale.sentence("experiment-in-all", &values), meaning));
+    total.into_iter().chain(conclusion(locale, programme)).collect()
+}
+
+/// How the cluster stands, why, and what the whole run was expected to cost.
+#[must_use]
+pub fn ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
+    let mut sentences = vec![standing::sentence(locale, programme.recording())];
+    sentences.extend(
+        programme.last_causes.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text)),
+    );
+    for verdict in programme.verdicts_of_whole() {
+        let Sentence { text, meaning } = verdict_sentence(locale, &verdict);
+        sentences.push(Sentence::new(
+            locale.sentence("experiment-of-whole", &[("verdict", &text)]),
+            meaning,
+        ));
+    }
+    sentences
 }

@@ -97,7 +97,8 @@ impl<'p> Section<'p> {
 
         let frame =
             Frame { period: self.period, zero: programme.started_at, marks: &marks, columns };
-        TimeChart::new(locale, programme.recording(), &frame)
+        let chart = if programme.is_over() { TimeChart::new } else { TimeChart::growing };
+        chart(locale, programme.recording(), &frame)
     }
 
     /// What the entries have done, and all that has happened meanwhile.

@@ -79,6 +79,7 @@ fn clause(locale: &Locale, recording: &Recording, id: LaneId) -> Option<String> 
         State::Api { .. } => "end-no-changes",
         State::FailedJob => "end-job-failed",
         State::Losing { .. } => "end-losing",
+        State::Latency { .. } => "end-slow",
         State::Endpoints { .. } => "end-unreachable",
         State::Claim { is_full: true, .. } => "end-full",
         State::Claim { phase, .. } => {

@@ -4,19 +4,19 @@ use std::sync::Arc;
 
 use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
-use podlab_cluster::workstation::HOME;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::{Account, Follower, LabError, LiveProgramme, Programme, Trouble, variant};
-use podlab_scenario::experiment::is_stepless;
+use podlab_scenario::experiment::{has_results, is_stepless};
 use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Script, Starter};
-use podlab_scenario::own_files::{SaveError, to_save};
 use podlab_scenario::waiver;
-use podlab_session::{Input, Session, teacher};
+use podlab_session::{Session, teacher};
 
 use super::board::{BoardCommand, BoardView};
 use super::dial::Dial;
+use super::draft::Draft;
 pub use super::repairs::NextFailure;
 use super::repairs::{Repairs, Step};
+use super::saving::Saved;
 use super::words;
 use crate::locale::{Locale, LocaleExt};
 
@@ -31,8 +31,10 @@ pub struct Lab {
     pub shown: Option<Shown>,
     /// The protection whose change is shown.
     pub protection: Option<Dial>,
-    /// Only in an experiment, where it takes the place of the story.
     programme: Option<LiveProgramme>,
+    /// Whether the end of the programme has been shown.
+    has_ended: bool,
+    pub draft: Draft,
     /// The entry of the programme whose account is shown; the latest when `None`.
     pub chosen_entry: Option<usize>,
     /// Whether the account of a failure that the learner has caused covers the programme.
@@ -88,8 +90,9 @@ pub enum LabCommand {
     /// A cure repairs the failure. With any other protection, the failure is run again.
     ApplyProtection,
     RunAgain,
-    /// Writes the last run into the home folder, as an experiment.
-    Save,
+    Save(Saved),
+    /// Opens the file of the experiment, which runs again when the editor is closed.
+    Edit,
     ShowAccount,
 }
 
@@ -103,14 +106,42 @@ impl Lab {
     /// To be called whenever the session has changed.
     pub fn follow(&mut self, session: &Session) {
         self.follower.follow(session);
-        if is_stepless(session.scenario()) {
+        if has_results(session.scenario()) {
             let new = || LiveProgramme::of(session);
             self.programme.get_or_insert_with(new).follow(session);
         }
     }
 
+    /// The lab for a new run of the experiment. That of a changed file hurries to its result.
+    #[must_use]
+    pub fn for_next_run(&self, new: &Session) -> Self {
+        let is_changed = self.programme().is_some_and(|it| it.scenario.text != new.scenario().text);
+        let ended = self.programme().filter(|it| it.whole.is_some()).cloned().map(Arc::new);
+        let draft = Draft { last_run: ended.or(self.draft.last_run.clone()), ..Draft::default() };
+        let mut lab = Self {
+            draft,
+            skip: is_changed.then_some(Skip::InProgramme(usize::MAX)),
+            ..Self::default()
+        };
+        lab.follow(new);
+        lab
+    }
+
+    /// Whether the timeline has come to its end since the last call.
+    pub fn take_ending(&mut self) -> bool {
+        let is_over = self.timeline().is_some_and(Programme::is_over);
+        !std::mem::replace(&mut self.has_ended, is_over) && is_over
+    }
+
+    /// Only in an experiment without steps, where it takes the place of the story.
     #[must_use]
     pub fn programme(&self) -> Option<&Programme> {
+        self.timeline().filter(|it| is_stepless(&it.scenario))
+    }
+
+    /// The results of the timeline, also in a lesson.
+    #[must_use]
+    pub fn timeline(&self) -> Option<&Programme> {
         self.programme.as_ref().map(|live| &live.programme)
     }
 
@@ -168,34 +199,6 @@ impl Lab {
         let mut lab = Self { follower: Follower::after(runs.clone()), ..Self::default() };
         lab.execute(&mut new, LabCommand::RepairAndBreak(next));
         Ok(Some((new, lab)))
-    }
-
-    /// Returns the name of the file, which is one that the home folder did not have.
-    ///
-    /// # Errors
-    /// When the scenario cannot be written as an experiment.
-    pub fn save(&self, session: &mut Session) -> Result<Option<String>, LabError> {
-        let runs = self.follower.runs();
-        let Some((plan, before)) = runs.last_plan().zip(runs.before_last()) else {
-            return Ok(None);
-        };
-        session.look_at_present();
-
-        let is_free = |name: &String| {
-            matches!(
-                to_save(session.cluster(), &[format!("{HOME}/{name}.yaml")]),
-                Err(SaveError::Missing(_))
-            )
-        };
-        let Some(name) =
-            (1..1_000).map(|number| format!("{}-{number}", plan.failure.name)).find(is_free)
-        else {
-            return Ok(None);
-        };
-        let text = variant::experiment_file(session.scenario(), before, plan, &name)?;
-        let file = format!("{name}.yaml");
-        session.submit(Input::WriteFile { name: file.clone(), bytes: text.into_bytes() });
-        Ok(Some(file))
     }
 
     /// Whether it skips ahead, through repairs or to the next news.
@@ -276,8 +279,8 @@ impl Lab {
                 None => {}
             },
             LabCommand::RunAgain => self.run_again(session, None),
-            // It has an answer for the learner, so the face calls `save`.
-            LabCommand::Save => {}
+            // These need the learner's computer or the shell, which the face has.
+            LabCommand::Save(_) | LabCommand::Edit => {}
             LabCommand::ReturnToPresent => {
                 session.look_at_present();
                 session.pace_mut().resume();
@@ -440,7 +443,7 @@ impl Lab {
             let interval = match self.skip {
                 None => None,
                 Some(Skip::Preparation | Skip::ToNews(_)) => self.follower.interval(),
-                Some(Skip::Until(_)) if self.programme.is_none() => self.follower.interval(),
+                Some(Skip::Until(_)) if self.programme().is_none() => self.follower.interval(),
                 Some(_) => self.follower.interval().or(Some(SKIP_STEP)),
             };
             let Some(interval) = interval else { return self.skip = None };

@@ -1,14 +1,17 @@
 //! The words for the lab that one can type at the prompt, and in the plain mode.
 
+use super::saving::Saved;
 use super::state::{Lab, LabCommand};
 use crate::context::Context;
 
-/// What a line asks of the lab, in order. Until a failure has been caused, every line is the shell's.
+/// What a line asks of the lab, in order. Without a failure or an experiment, every line is the shell's.
 #[must_use]
 pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>> {
     let active = context.active.filter(|it| !super::account::is_secret(&it.session))?;
     let lab: &Lab = &active.view.lab;
-    lab.follower.runs().last_plan()?;
+    if lab.programme().is_none() {
+        lab.follower.runs().last_plan()?;
+    }
 
     let choose = |number: &str, value| {
         let index = number.parse::<usize>().ok()?.checked_sub(1)?;
@@ -19,7 +22,9 @@ pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>>
         ["repair"] => {
             Some(vec![LabCommand::Repair(lab.follower.repairs().broken().last()?.clone())])
         }
-        ["save"] => Some(vec![LabCommand::Save]),
+        ["save"] => Some(vec![LabCommand::Save(Saved::Experiment)]),
+        ["report"] => Some(vec![LabCommand::Save(Saved::Report)]),
+        ["edit"] if lab.programme().is_some() => Some(vec![LabCommand::Edit]),
         ["protect", number] => choose(number, None),
         ["protect", number, value] => choose(number, Some(value.parse().ok()?)),
         _ => None,

@@ -66,7 +66,9 @@ pub fn who(locale: &Locale, who: &Who) -> String {
             .with("lab-who-pods", &[("count", (*count).into()), ("name", (*workload.name).into())]),
         Who::Nodes(count) => locale.with("lab-who-nodes", &[("count", (*count).into())]),
         Who::Client(Some(name)) => locale.sentence("lab-who-client", &[("name", name)]),
-        Who::Client(None) | Who::Other(Subject::Client(_)) => locale.text("lab-who-requests"),
+        Who::Client(None) | Who::Other(Subject::Client(_) | Subject::Latency(_)) => {
+            locale.text("lab-who-requests")
+        }
         Who::Other(Subject::Timeline) => String::new(),
         Who::Other(Subject::Node(name)) => name.to_string(),
         Who::Other(Subject::Api) => "API server".to_owned(),

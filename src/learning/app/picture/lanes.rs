@@ -68,3 +68,12 @@ pub fn is_about_memory(picture: &Picture) -> bool {
     !lacks(Misfit::NoCpu)
         && (lacks(Misfit::NoMemory) || picture.lanes.iter().any(is_pressed) || is_likelier)
 }
+
+/// A name such as `a` does not say what it is.
+pub fn zone_name(look: &Look<'_>, zone: &str) -> String {
+    if zone.contains('-') {
+        zone.to_owned()
+    } else {
+        look.with("picture-zone-named", &[("name", zone)])
+    }
+}

@@ -115,7 +115,8 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
         return;
     }
 
-    options.show.overview = false;
+    // Only the page has room for the rest of the cluster.
+    options.show.overview &= context.is_on_page();
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {

@@ -52,6 +52,10 @@ pub struct ViewState {
     pub room: Room,
     /// Whether a table or a text is in the place of the picture, for which the room was measured.
     pub shows_table: bool,
+    /// The step whose prediction is judged although its commands were not tried.
+    pub untried_step: Option<usize>,
+    /// Whether the view Requests is open, and has a recording to draw.
+    pub shows_lanes: bool,
     /// Whether any screen is in the place of the story or of the picture.
     pub covers_lesson: bool,
     /// Whether the story and the views take turns at the whole width, above a low shell.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_model::suggest;
 use podlab_scenario::course::Course;
 use podlab_scenario::draw::card::{self, CardDraw};
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, IncidentName};
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
@@ -128,6 +129,11 @@ impl LessonList {
     pub fn last_unfinished(&self) -> Option<&str> {
         let is_sandbox =
             |name: &str| ["sandbox", catalog::EMPTY_SANDBOX, catalog::LAB].contains(&name);
+        // The attempt at an experiment stays open, since it has the learner's text.
+        let is_watched = |name: &str| {
+            let is_shipped = || catalog::experiment_names().any(|it| it == name);
+            self.is_solved(name) && self.get(name).map_or_else(is_shipped, |it| is_stepless(it))
+        };
         let is_offered = |name: &str| {
             !self.course().is_own()
                 || self.get(name).is_some()
@@ -136,7 +142,7 @@ impl LessonList {
 
         let (name, summary) =
             self.attempts.iter().rfind(|(name, _)| !is_sandbox(name) && is_offered(name))?;
-        (!summary.finished).then_some(name)
+        (!summary.finished && !is_watched(name)).then_some(name)
     }
 
     /// The name of the first exam or on-call night that is not finished.

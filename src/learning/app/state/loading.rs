@@ -100,7 +100,12 @@ impl Loading {
         }
 
         if newer.is_some() && warning.is_none() {
-            sentences.push(locale.text("attempt-older-text"));
+            let may_be_edited = podlab_scenario::experiment::is_experiment(session.scenario());
+            sentences.push(locale.text(if may_be_edited {
+                "draft-differs"
+            } else {
+                "attempt-older-text"
+            }));
         }
         let message = (opening != Opening::New).then(|| (sentences.join(" "), meaning));
 

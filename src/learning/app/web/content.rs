@@ -8,6 +8,7 @@ use super::command::Button;
 use super::markup::Document;
 use super::messages::Messages;
 use super::run::Run;
+use crate::lab::lanes::Lanes;
 use crate::picture::figure::Figure;
 use crate::picture::phrase::Phrase;
 use crate::symbols::Meaning;
@@ -34,6 +35,11 @@ pub enum View {
         buttons: Vec<Button>,
     },
     Requests(Box<Requests>),
+    /// The same view with all lanes. Its rows are the `clients`, and then the cells of the chart.
+    Lanes {
+        clients: Vec<Button>,
+        lanes: Box<Lanes>,
+    },
     Messages(Box<Messages>),
     Board(Board),
     /// A description, a manifest or a log. The page keeps the end of a log in sight.

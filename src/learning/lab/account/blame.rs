@@ -148,11 +148,15 @@ impl Blame {
                         Fact::BudgetBlocks { .. } => {
                             sweep.node_of(lane, at).and_then(|node| sweep.last_owner(node))
                         }
+                        Fact::EndedByKubelet { .. } => {
+                            sweep.behind_node(lane, at).or(sweep.owner_of_instant(lane, at))
+                        }
                         _ => sweep.owner_of_instant(lane, at),
                     };
                     blame.lines[index] = owner;
                     // Requests are lost to a crash before the API knows of it.
-                    if recording.lines[index].fact.is_crash() {
+                    let fact = &recording.lines[index].fact;
+                    if fact.is_crash() || matches!(fact, Fact::EndedByKubelet { .. }) {
                         sweep.last_changes.insert(lane, Change { at, owner });
                     }
                 }
@@ -391,6 +395,7 @@ impl Sweep<'_> {
                 .latest(at, &|index, act| has_touched(index, act) && !has_passed_by(index))
                 .or_else(|| self.latest(at, &has_touched))
                 .or_else(|| self.behind_silent_api(own.group, at))
+                .or_else(|| self.behind_node(lane, at))
                 .or_else(|| self.latest(at, &|_, act| act.aims.is_empty()));
         }
         self.owner_of_group(own.group, at, false)
@@ -478,6 +483,16 @@ impl Sweep<'_> {
         }
         let outage = self.spells.iter().rfind(|it| it.ailment == Ailment::ReadOnly)?;
         outage.owner.filter(|_| at.since(outage.period.to) <= REPORT_DELAY)
+    }
+
+    /// A kubelet evicts some seconds before it reports the pressure on its node.
+    fn behind_node(&self, pod: LaneId, at: SimTime) -> Owner {
+        let node = self.node_of(pod, at)?;
+        let mut soon = self.recording[node].stretches(Period { from: at, to: at + REPORT_DELAY });
+        if !soon.any(|it| matches!(it.state, State::Machine(Machine::Pressure(_)))) {
+            return None;
+        }
+        self.latest(at, &|_, act| self.names(act, node))
     }
 
     fn node_of(&self, pod: LaneId, at: SimTime) -> Option<LaneId> {

@@ -85,7 +85,11 @@ impl Course {
             calm = calm.max(CALM_AFTER_CRASH).max(lull + CALM);
         }
 
-        let calm_at = if is_well { (well_since + calm).max(news_at + CALM) } else { SimTime::MAX };
+        let calm_at = if is_well {
+            (well_since + calm).max(news_at + CALM).max(act.done_at.unwrap_or(act.at))
+        } else {
+            SimTime::MAX
+        };
         let is_cut_in_calm = inquiry.is_final && is_well && !(may_crash_again && crashes.len() > 1);
         let stuck_until = share.with(Ailment::Stuck).map(|it| it.period.to).max();
         let has_just_restarted =

@@ -67,6 +67,11 @@ pub enum HarmKind {
     Unreachable {
         seconds: u64,
     },
+    /// Answers have taken much longer than usual, with the 99th percentile meanwhile.
+    Slow {
+        millis: u64,
+        seconds: u64,
+    },
     CommandFailed,
     RequestsLost {
         count: u64,
@@ -87,6 +92,7 @@ impl HarmKind {
             | Self::Killed { seconds }
             | Self::NoReadyPod { seconds }
             | Self::FewReplicas { seconds, .. }
+            | Self::Slow { seconds, .. }
             | Self::Unreachable { seconds } => Some(seconds),
             _ => None,
         }
@@ -109,6 +115,7 @@ impl HarmKind {
             | Self::FailedStop
             | Self::NoReadyPod { .. }
             | Self::Unreachable { .. }
+            | Self::Slow { .. }
             | Self::CommandFailed
             | Self::RequestsLost { .. }
             | Self::Lasts => true,
@@ -162,6 +169,12 @@ fn of_outages(share: &Share<'_>, add: &mut dyn FnMut(LaneId, HarmKind)) {
                     if component != ComponentName::Etcd =>
                 {
                     HarmKind::NoLeader { component, seconds }
+                }
+                (Ailment::Slow, &Subject::Latency(client)) => {
+                    let spells = share.with(ailment).filter(|it| it.lane == lane);
+                    let each = spells
+                        .filter_map(|it| share.recording.clients[client].latency_in(it.period));
+                    HarmKind::Slow { millis: each.fold(0, u64::max), seconds }
                 }
                 (Ailment::Full, _) => HarmKind::VolumeFull { seconds },
                 (Ailment::NoReadyPod, _) => HarmKind::NoReadyPod { seconds },
@@ -225,6 +238,14 @@ fn of_stuck_pods(share: &Share<'_>, add: &mut dyn FnMut(LaneId, HarmKind)) {
             let status = match (pod.phase, &*pod.status) {
                 (_, "ErrImagePull") => "ImagePullBackOff".into(),
                 (_, "Error" | "Completed" | "OOMKilled") => continue,
+                // The time until its first restart would pass for all of its time.
+                (_, "Running")
+                    if lane
+                        .stretches(spell.period)
+                        .any(|it| it.state.pod().is_some_and(|it| it.restarts > 0)) =>
+                {
+                    continue;
+                }
                 (Phase::Starting, "Pending") if stretch.period.length() >= GAP_MIN => {
                     pod.status.clone()
                 }
@@ -255,6 +276,10 @@ fn of_instants(share: &Share<'_>, add: &mut dyn FnMut(LaneId, HarmKind)) {
     for line in &share.lines {
         match &line.fact {
             Fact::DataInPod { .. } | Fact::VolumeDeleted {} => add(line.lane, HarmKind::DataLost),
+            // The claim is named then.
+            Fact::MarkerLost {}
+                if share.lines.iter().any(|it| it.fact == Fact::VolumeDeleted {}) => {}
+            Fact::MarkerLost {} => add(line.lane, HarmKind::DataLost),
             // A controller may stumble for a moment, as over a claim that is being deleted.
             Fact::NotCreated { by: "controller", .. }
                 if share

@@ -12,8 +12,8 @@ mod share;
 #[cfg(test)]
 mod tests;
 
-use podlab_cluster::Cluster;
-use podlab_engine::SimTime;
+use podlab_cluster::{Cluster, stand_ins};
+use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::Symptom;
@@ -22,6 +22,7 @@ pub(crate) use act::Act;
 pub use ending::Ending;
 pub(crate) use ending::{CALM, COMMAND_TIME_MAX, PATIENCE};
 pub use harm::{Harm, HarmKind};
+pub(crate) use outcome::latency;
 pub use outcome::{Measure, Outcome, Unmeasured, whole_seconds};
 
 use crate::recorder::{Findings, Recorder};
@@ -53,10 +54,14 @@ pub struct Account {
     pub is_focus_unreached: bool,
     /// The images of the focus for which a stand-in runs, so that the result depends on that.
     pub stand_ins: Vec<String>,
+    /// How long they take until they listen.
+    pub stand_in_start: SimDuration,
     /// Whether something that ran has been stopped or cut off, as opposed to something new that was added.
     pub is_disturbance: bool,
     /// Why good figures prove nothing.
     pub doubt: Option<Unmeasured>,
+    /// When the focus had all its Pods again, whatever has become of others.
+    pub(crate) focus_recovered_after: Option<SimDuration>,
     pub(crate) is_running: bool,
     pub(crate) ending: Result<Ending, Fact>,
 }
@@ -82,6 +87,12 @@ pub(crate) fn accounts(
     for account in &mut accounts {
         if let (Some(focus), Ok(_)) = (&account.focus, &account.ending) {
             account.stand_ins = recorder.stand_ins(cluster, focus);
+            let mut conducts = stand_ins::assumed(cluster).into_iter().flatten();
+            if let Some(own) =
+                conducts.find(|it| it.workload == focus.name && it.namespace == focus.namespace)
+            {
+                account.stand_in_start = own.starts_after;
+            }
         }
     }
     accounts
@@ -112,6 +123,8 @@ impl Account {
             sent: client.requests_in(course.period).sent,
             lost: share.lost_by(client),
         });
+        let of_focus = spells.iter().filter(|it| recording.workload_of(it.lane) == focus.as_ref());
+        let focus_well_at = of_focus.map(|it| it.period.to).max().filter(|it| *it != SimTime::MAX);
         let symptom = act.plan.as_ref().and_then(|plan| plan.failure.symptom);
         Self {
             began_at: act.at,
@@ -128,8 +141,10 @@ impl Account {
                 .filter(|it| !share.lines.iter().any(|line| line.fact.shows(*it))),
             is_focus_unreached: focus.as_ref().is_some_and(|it| act.unreached.contains(it)),
             stand_ins: Vec::new(),
+            stand_in_start: SimDuration::ZERO,
             is_disturbance: is_disturbance(share, &lines, focus.as_ref()),
             doubt: doubt(share, focus.as_ref()),
+            focus_recovered_after: focus_well_at.map(|it| it.since(act.at)),
             is_running: act.done_at.is_none(),
             ending: course.ending,
             focus,

@@ -2,13 +2,13 @@
 
 use podlab_engine::SimDuration;
 use podlab_model::ObjectKey;
-use podlab_scenario::failure::Target;
+use podlab_scenario::failure::{Cost, Target};
 
 use super::blame::Spell;
 use super::ending::{Course, Ending};
 use super::harm::{Harm, HarmKind, harms};
 use super::share::Share;
-use crate::recording::{Ailment, Period, Stop, Subject};
+use crate::recording::{Ailment, Client, Period, Recording, Requests, Stop, Subject};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
@@ -22,6 +22,10 @@ pub struct Outcome {
     pub is_open: bool,
     pub requests_sent: u64,
     pub requests_lost: Measure,
+    /// The 99th percentile of the slowest client.
+    pub latency_millis: Option<u64>,
+    /// Whether a loss of data would have been noticed.
+    pub has_data: bool,
     /// Of the workload that had no ready Pod for longest.
     pub seconds_without_pod: Measure,
     /// The same of the workload that it is aimed at.
@@ -64,6 +68,10 @@ pub enum Unmeasured {
     NoWorkload,
     NoStop,
     NoCheck,
+    NoAnswers,
+    NoData,
+    /// A check asks something of all elements of an empty list.
+    EmptyList,
     /// The failure lasts, so the cost would go on growing.
     Lasts,
     /// Something else has done the same harm meanwhile, and may hide the failure's.
@@ -133,6 +141,9 @@ impl Outcome {
             },
             is_open: matches!(course.ending, Ok(Ending::Open { .. })),
             requests_sent,
+            latency_millis: latency(recording, course.period),
+            has_data: recording.has_data
+                || share.act.plan.as_ref().is_some_and(|it| it.failure.cost == Cost::Data),
             requests_lost,
             seconds_without_pod: time(Ailment::NoReadyPod, focus.cloned().map(Subject::Workload)),
             seconds_without_target,
@@ -158,6 +169,10 @@ impl Outcome {
     }
 }
 
+pub(crate) fn latency(recording: &Recording, period: Period) -> Option<u64> {
+    recording.clients.iter().filter_map(|it| it.latency_in(period)).max()
+}
+
 fn requests_lost(share: &Share<'_>, watched: Period, is_unreached: bool) -> Measure {
     let clients = &share.recording.clients;
     let own = clients.iter().map(|client| share.lost_by(client)).sum();
@@ -171,7 +186,17 @@ fn requests_lost(share: &Share<'_>, watched: Period, is_unreached: bool) -> Meas
     } else {
         None
     };
-    let anyway = clients.iter().map(|client| share.lost_anyway_by(client)).sum();
+
+    // Visitors also come to a Service that has never worked, which hides nothing of another one.
+    let all = share.recording.period();
+    let is_served = |requests: Requests| requests.lost < requests.sent;
+    let is_apart = |client: &Client| {
+        client.service.as_ref().is_some_and(|it| !share.act.aims.contains(it))
+            && !is_served(client.requests_in(all))
+            && is_served(share.recording.requests_in(all))
+    };
+    let anyway =
+        clients.iter().filter(|it| !is_apart(it)).map(|client| share.lost_anyway_by(client)).sum();
     Measure { own, anyway, still_grows: share.with(Ailment::Losing).any(Spell::lasts), gap }
 }
 

@@ -20,6 +20,8 @@ pub(super) struct Share<'a> {
     turn: Period,
     /// The spells within its turn that earlier acts or none are to blame for.
     pub(super) inherited: Vec<Spell>,
+    /// Those of later acts that may have lasted so long only because of this one.
+    prolonged: Vec<Spell>,
     /// The spells of all acts in which one has made the losses of another worse.
     worsenings: Vec<Spell>,
     /// Those in which a later act has taken Pods from a workload.
@@ -50,10 +52,26 @@ impl<'a> Share<'a> {
         };
         let mut lines = own(&recording.lines, &blame.lines, index);
         lines.retain(|line| recording[line.lane].subject != Subject::Timeline);
+
+        // A fault such as a dead registry harms nothing until something else needs what it has broken.
+        let spells: Vec<Spell> = such(&|it| it.owner == Some(index));
+        let is_fault = recording
+            .lines_in(turn)
+            .iter()
+            .any(|it| it.at == act.at && matches!(it.fact, Fact::Fault { .. }));
+        let is_latent = is_fault && spells.is_empty() && act.repairs.is_empty();
+        let is_prolonged = |spell: &Spell| {
+            if spell.lasts() {
+                is_latent
+            } else {
+                act.repairs.iter().any(|at| spell.period.contains(*at))
+            }
+        };
         Self {
             recording,
             act,
-            spells: such(&|it| it.owner == Some(index)),
+            spells,
+            prolonged: such(&|it| it.owner > Some(index) && it.floor == 0 && is_prolonged(it)),
             lines,
             stops: own(&recording.stops, &blame.stops, index),
             waits: own(&recording.waits, &blame.waits, index),
@@ -181,6 +199,9 @@ impl<'a> Share<'a> {
         for spell in self.inherited.iter().filter(|spell| spell.lane == client.lane) {
             lost += self.apart_from_worsenings(spell, spell.period.within(self.turn), &foreign);
         }
+        for spell in self.prolonged.iter().filter(|spell| spell.lane == client.lane) {
+            lost += self.apart_from_worsenings(spell, spell.period, &foreign);
+        }
         for spell in self.spells.iter().filter(|spell| spell.lane == client.lane) {
             lost +=
                 foreign(spell.period) - self.apart_from_worsenings(spell, spell.period, &unclaimed);
@@ -227,6 +248,7 @@ impl<'a> Share<'a> {
         let such = self
             .inherited
             .iter()
+            .chain(&self.prolonged)
             .filter(|it| it.ailment == ailment && self.recording[it.lane].subject == *subject);
         such.fold(SimDuration::ZERO, |sum, spell| sum + self.time_of(spell, self.turn))
     }

@@ -96,9 +96,11 @@ impl Day {
             name: "web".into(),
             address: "/".into(),
             lane,
+            service: None,
             patience,
             counts,
             timeouts: Vec::new(),
+            durations: Vec::new(),
         });
         self
     }

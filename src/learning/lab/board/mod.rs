@@ -1,4 +1,5 @@
-//! Tries the failures of a [board](podlab_scenario::board), each in its own copy of one cluster.
+//! Tries the failures of a [board](podlab_scenario::board), each in its own copies of one cluster.
+//! A failure counts as survived only if it is at each of several instants.
 
 mod rules;
 
@@ -14,12 +15,12 @@ use podlab_scenario::{Lesson, Scenario};
 use serde_json::Value;
 
 use crate::account::Account;
-use crate::rehearsal::{LabError, Rehearsal};
+use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
 use crate::verdict::{self, Verdict};
 pub use rules::Breach;
 
 /// So much is simulated at each observation of the lesson: some milliseconds of work.
-const STEPS_PER_OBSERVATION: u64 = 1_000;
+const STEPS_PER_OBSERVATION: u64 = 3_000;
 /// The copy gets this long to finish its rollouts.
 const SETTLING_MAX: SimDuration = SimDuration::from_secs(180);
 const SETTLING_STEP: SimDuration = SimDuration::from_secs(5);
@@ -34,6 +35,8 @@ pub struct Board {
     asked_at: SimTime,
     settings: Arc<[(ObjectKey, Value)]>,
     phase: Phase,
+    /// At how many instants the present failure has been survived.
+    instants_survived: usize,
     /// One for each challenge that has been tried, in their order.
     pub results: Vec<Result<Arc<Tried>, LabError>>,
 }
@@ -76,6 +79,7 @@ impl Board {
                 Some(part) => Phase::Void(Breach::Guard(part)),
                 None => Phase::Settling(Box::new(cluster.clone())),
             },
+            instants_survived: 0,
             results: Vec::new(),
         })
     }
@@ -113,7 +117,8 @@ impl Board {
             return Phase::Over;
         };
 
-        let running = running.map_or_else(|| rehearsal(&scenario, challenge, &start), Ok);
+        let delay = INSTANTS[self.instants_survived];
+        let running = running.map_or_else(|| rehearsal(&scenario, challenge, &start, delay), Ok);
         let result = match running {
             Err(error) => Err(error),
             Ok((plan, mut rehearsal)) => {
@@ -137,7 +142,15 @@ impl Board {
                 })
             }
         };
-        self.results.push(result);
+
+        if result.as_ref().is_ok_and(|it| it.is_survived())
+            && self.instants_survived + 1 < INSTANTS.len()
+        {
+            self.instants_survived += 1;
+        } else {
+            self.instants_survived = 0;
+            self.results.push(result);
+        }
         Phase::Trying { start, running: None }
     }
 }
@@ -146,12 +159,13 @@ fn rehearsal(
     scenario: &Scenario,
     Challenge { wanted, .. }: &Challenge,
     cluster: &Cluster,
+    delay: SimDuration,
 ) -> Result<(Arc<Plan>, Box<Rehearsal>), LabError> {
     let plan = failure::find(scenario, &wanted.failure)
         .and_then(|failure| Plan::new(failure, cluster, wanted.target.as_deref()))
         .map_err(|error| LabError::Refused(error.to_string()))?;
     let plan = Arc::new(plan);
-    let rehearsal = Rehearsal::new(cluster, &plan).repaired_after(wanted.lasts);
+    let rehearsal = Rehearsal::after(delay, cluster, &plan).repaired_after(wanted.lasts);
     Ok((plan, Box::new(rehearsal)))
 }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::Sort;
+use podlab_model::ObjectKey;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{Cost, Plan, Protection};
 
@@ -52,6 +53,8 @@ pub enum Conclusion<'c> {
     Harmless,
     /// With this protection it did none.
     Prevents(&'c Protection),
+    /// With this one no request was lost, but somebody still has to repair the failure.
+    Shields(&'c Protection),
     HelpsMost(&'c Protection),
     /// Nothing that was put in place beforehand has helped, but this cure has.
     OnlyCures(&'c Protection),
@@ -122,6 +125,12 @@ impl Comparison {
             && self.effect_on_size(std::slice::from_ref(&self.baseline)) == Effect::Worse
     }
 
+    /// The workload whose harm alone the rows count, if they leave its neighbours out.
+    #[must_use]
+    pub fn sole_workload(&self) -> Option<&ObjectKey> {
+        Some(&self.conditions.alone.as_ref()?.workload)
+    }
+
     /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
     #[must_use]
     pub fn reference(&self) -> &[Outcome] {
@@ -165,7 +174,8 @@ impl Comparison {
             let is_clear = self.cost() == Cost::Requests
                 && most == 0
                 && self.typical(other).requests_lost.own >= CLEAR_LOSS;
-            is_clear || most + least / 10 + u64::from(is_time) < least
+            let ends_outage = self.cost() == Cost::Outage && most == 0 && least > 0;
+            is_clear || ends_outage || most + least / 10 + u64::from(is_time) < least
         };
         Effect::of(is_below(outcomes, self.reference()), is_below(self.reference(), outcomes))
     }
@@ -184,6 +194,12 @@ impl Comparison {
         let on_size = match self.cost() {
             Cost::Stopping if outcomes.iter().chain(reference).any(was_killed) => on(was_killed),
             Cost::Recovery if outcomes.iter().chain(reference).any(lasts) => on(lasts),
+            // The rollout of a cure may cost the few requests that any rollout does.
+            Cost::Requests
+                if on(lasts) == Effect::Better && self.range(outcomes).most < CLEAR_LOSS =>
+            {
+                Effect::Better
+            }
             _ => self.effect_on_size(outcomes),
         };
         let only_if_worse = |effect| if effect == Effect::Worse { effect } else { Effect::Same };
@@ -193,6 +209,7 @@ impl Comparison {
             only_if_worse(on(lasts)),
             on_size,
             on(lasts),
+            on(was_killed),
         ];
         in_order.into_iter().find(|it| *it != Effect::Same).unwrap_or(Effect::Same)
     }
@@ -237,8 +254,20 @@ impl Comparison {
 
         Some(match self.best() {
             Some(it) if it.protection.after.is_some() => Conclusion::OnlyCures(&it.protection),
-            Some(it) if it.series.outcomes().is_some_and(is_harmless) => {
+            Some(it)
+                if it.series.outcomes().is_some_and(is_harmless)
+                    && !is_harmless(self.reference()) =>
+            {
                 Conclusion::Prevents(&it.protection)
+            }
+            Some(it)
+                if self.cost() == Cost::Requests
+                    && it
+                        .series
+                        .outcomes()
+                        .is_some_and(|all| self.range(all).most == 0 && all.iter().all(lasts)) =>
+            {
+                Conclusion::Shields(&it.protection)
             }
             Some(it) => Conclusion::HelpsMost(&it.protection),
             None if self.alternatives.is_empty() => Conclusion::NothingOffered,
@@ -271,6 +300,7 @@ pub(crate) fn cost_to_compare<'o>(
             Cost::Check
         }
         Cost::Requests if has_losses => Cost::Requests,
+        Cost::Requests if reference.iter().all(was_killed) => Cost::Stopping,
         Cost::Requests if reference.iter().any(|it| it.seconds_without_target > 0) => Cost::Outage,
         Cost::Requests => Cost::Recovery,
         cost => cost,

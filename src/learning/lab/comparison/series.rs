@@ -3,20 +3,20 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, cache_image};
-use podlab_engine::SimDuration;
-use podlab_scenario::failure::{Change, Plan, Protection, Script};
-use podlab_scenario::{Run, Scenario};
+use podlab_cluster::{Cluster, cache_image, stand_ins};
+use podlab_scenario::failure::{Change, Plan, Protection, Script, Target};
+use podlab_scenario::{Run, Scenario, assumptions};
 
 use crate::account::Outcome;
-use crate::production::with_visitors;
+use crate::alone::Alone;
+use crate::production::{with_all_visitors, workloads};
 use crate::recorder::is_rolled_out;
-use crate::rehearsal::{LabError, Rehearsal};
+use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
 use crate::variant::with_masters;
 
-/// They divide the 10 s between two heartbeats, and fall differently between probes and requests.
-const DELAYS: [SimDuration; 3] =
-    [SimDuration::ZERO, SimDuration::from_millis(3_370), SimDuration::from_millis(6_740)];
+/// The instant moves a cost by 10 s at most, and rows count as equal within a tenth. So after an
+/// outage of this length, further instants are needed only to call a row harmless.
+const LONG_OUTAGE_SECONDS: u64 = 200;
 
 /// What all rows of a comparison have in common.
 pub(super) struct Conditions {
@@ -29,6 +29,8 @@ pub(super) struct Conditions {
     replaces_pods: bool,
     /// Whether some nodes have been given the images of the workload.
     pub(super) has_cached_images: bool,
+    /// A protection of one workload cannot help its neighbours on a node.
+    pub(super) alone: Option<Alone>,
 }
 
 #[derive(Clone)]
@@ -58,7 +60,15 @@ impl Conditions {
         for image in plan.site.images().filter(|_| replaces_pods) {
             has_cached_images |= cache_image(&mut before, image);
         }
-        Self { scenario, before, plan, baseline, replaces_pods, has_cached_images }
+
+        let mut alone = None;
+        if plan.failure.target == Target::Node
+            && stand_ins::assumed(&before).is_some()
+            && workloads(&before).len() > 1
+        {
+            alone = Alone::arrange(&mut before, &plan.site, None);
+        }
+        Self { scenario, before, plan, baseline, replaces_pods, has_cached_images, alone }
     }
 
     fn prepare(&self, protection: Option<&Protection>) -> Result<Rehearsal, LabError> {
@@ -71,12 +81,14 @@ impl Conditions {
             let run = run.map_err(|error| LabError::Refused(error.to_string()))?;
             let plan = Arc::new(plan.anywhere());
             let script = Script::to_protect(&plan, &changes);
-            // Visitors that podlab has added are not in the scenario.
-            let path = before.loads().first().map(|load| &*load.spec.path);
-            let cluster = path.map_or_else(
-                || run.cluster().clone(),
-                |path| with_visitors(run.cluster(), &plan.site, Some(path)),
-            );
+            // What podlab has assumed and added is not in the scenario.
+            let mut cluster = run.cluster().clone();
+            if stand_ins::assumed(before).is_some() {
+                assumptions::prepare(&mut cluster).map_err(LabError::Refused)?;
+            }
+            if let Some(load) = before.loads().first() {
+                cluster = with_all_visitors(&cluster, Some(&load.spec.path));
+            }
             return Ok(Rehearsal::preparing(&cluster, &plan, Some(script), baseline));
         }
 
@@ -121,10 +133,16 @@ impl Series {
     /// Handles about this many steps of the simulation.
     pub(super) fn advance(&mut self, steps: u64) {
         self.result = match self.work(steps) {
-            Ok(()) if self.outcomes.len() < DELAYS.len() => return,
+            Ok(()) if !self.has_enough() => return,
             result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),
         };
         (self.prepared, self.running) = (None, None);
+    }
+
+    fn has_enough(&self) -> bool {
+        self.outcomes.len() == INSTANTS.len()
+            || self.conditions.baseline.seconds_without_target >= LONG_OUTAGE_SECONDS
+                && !self.outcomes.iter().all(Outcome::is_harmless)
     }
 
     fn work(&mut self, steps: u64) -> Result<(), LabError> {
@@ -137,9 +155,12 @@ impl Series {
         }
 
         let cure = self.protection.as_ref().filter(|it| it.after.is_some());
-        let delay = DELAYS[self.outcomes.len()];
+        let delay = INSTANTS[self.outcomes.len()];
         let running = self.running.get_or_insert_with(|| prepared.striking(delay, cure).into());
-        if let Some(account) = running.advance(steps)? {
+        if let Some(mut account) = running.advance(steps)? {
+            if let Some(alone) = &self.conditions.alone {
+                alone.narrow(&mut account);
+            }
             self.outcomes.push(account.outcome);
             self.running = None;
         }

@@ -5,16 +5,17 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
-use podlab_scenario::Lesson;
 use podlab_scenario::failure::{Plan, Progress, Repair, TimedFailure};
-use podlab_scenario::schedule::{Cue, Deed, Schedule};
+use podlab_scenario::goal::check::{self, Checked};
+use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
+use podlab_scenario::{Lesson, fault_syntax};
 
-use crate::account::{Account, Act, COMMAND_TIME_MAX};
+use crate::account::{Account, Act, COMMAND_TIME_MAX, Unmeasured};
 use crate::recorder::{Recorder, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
 use crate::rehearsal::LabError;
-use crate::verdict::{self, Verdict};
+use crate::verdict::{self, Figure, Verdict};
 use crate::watch::follow_script;
 
 #[derive(Clone)]
@@ -25,6 +26,7 @@ pub struct Item {
     state: State,
     /// As the schedule had it at the last observation.
     failure: Option<TimedFailure>,
+    mend: Option<Mend>,
     earlier: Option<Message>,
     account: Option<Account>,
 }
@@ -46,6 +48,7 @@ enum State {
     Ahead,
     Preparing(usize),
     Begun(usize),
+    Checked(Checked),
     Impossible(LabError),
 }
 
@@ -64,6 +67,7 @@ impl Item {
             commands: Vec::new(),
             state: State::Ahead,
             failure: None,
+            mend: None,
             earlier: None,
             account: None,
         }
@@ -72,10 +76,11 @@ impl Item {
     /// Notes what has been started, before the recorder sees its effects.
     pub(super) fn note_beginnings(&mut self, index: usize, stage: &mut Stage<'_>) {
         self.failure = Schedule::of(stage.lesson).failure(index).cloned();
+        self.mend = Schedule::of(stage.lesson).mend(index).cloned();
         match self.state {
             State::Ahead => self.begin(index, stage),
             State::Preparing(preparation) => self.await_strike(preparation, stage),
-            State::Begun(_) | State::Impossible(_) => {}
+            State::Begun(_) | State::Checked(_) | State::Impossible(_) => {}
         }
 
         if let (
@@ -88,9 +93,31 @@ impl Item {
             let command = shortened(&plan.commands(&plan.failure.undo).join("; "));
             stage.recorder.note(*at, Fact::Repaired { command });
         }
+        if let (State::Begun(act), Some(Mend { at, fault, is_done: true })) =
+            (&self.state, &self.mend)
+            && std::mem::take(&mut stage.acts[*act].awaits_repair)
+        {
+            stage.acts[*act].repairs.push(*at);
+            stage.recorder.note(
+                *at,
+                Fact::Repaired { command: format!("fault {}", fault_syntax::to_text(fault)) },
+            );
+        }
     }
 
     fn begin(&mut self, index: usize, stage: &mut Stage<'_>) {
+        if let Deed::Check(source) = &mut self.cue.deed {
+            let secrets = &stage.recorder.recording.secrets;
+            self.state = match check::evaluate(source, stage.lesson, stage.cluster, &|text| {
+                secrets.hide(text)
+            }) {
+                Ok(checked) => State::Checked(checked),
+                Err(error) => State::Impossible(LabError::Refused(secrets.hide(&error))),
+            };
+            *source = secrets.hide(source);
+            return;
+        }
+
         let at = stage.lesson.arrived_at() + self.cue.at;
         let is_change = matches!(self.cue.deed, Deed::Change(_));
         if !is_change && let Some(error) = Schedule::of(stage.lesson).error(index, stage.cluster) {
@@ -118,12 +145,15 @@ impl Item {
                 awaits_repair: failure.repair != Repair::Never,
                 ..act.with_plan(&failure.plan)
             },
-            (Deed::Break(_), None) => act,
+            (Deed::Break(_) | Deed::AddNodes(_) | Deed::Check(_), None) => act,
             (Deed::Fault(fault), None) => {
                 stage
                     .recorder
                     .note(at, Fact::Fault { fault: fault.name(), target: fault.target() });
-                act.naming(&fault.target(), &stage.recorder.recording)
+                Act {
+                    awaits_repair: self.mend.is_some(),
+                    ..act.naming(&fault.target(), &stage.recorder.recording)
+                }
             }
             (Deed::Change(commands), None) => {
                 let text = commands.join("; ");
@@ -255,7 +285,7 @@ impl Item {
         match (&self.state, &self.failure) {
             (State::Ahead, _) => Some(started_at + self.cue.at),
             (_, Some(TimedFailure { repair: Repair::DueAt(at), .. })) => Some(*at),
-            _ => None,
+            _ => self.mend.as_ref().map(|it| it.at),
         }
     }
 
@@ -271,13 +301,17 @@ impl Item {
     /// Until the whole programme is over, an account that has ended may go on.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.error().is_some() || self.account().is_some_and(|it| it.ending().is_some())
+        self.error().is_some()
+            || self.checked().is_some()
+            || self.account().is_some_and(|it| it.ending().is_some())
     }
 
     /// Whether it has only commands like `kubectl get`.
     #[must_use]
     pub fn only_looks(&self) -> bool {
-        let Deed::Change(commands) = &self.cue.deed else { return false };
+        let Deed::Change(commands) = &self.cue.deed else {
+            return matches!(self.cue.deed, Deed::Check(_));
+        };
         commands.iter().all(|it| Effect::of(it) != Effect::Change)
     }
 
@@ -286,6 +320,13 @@ impl Item {
     pub fn error(&self) -> Option<&LabError> {
         let State::Impossible(error) = &self.state else { return None };
         Some(error)
+    }
+
+    /// `None` unless it is a check that has been made.
+    #[must_use]
+    pub fn checked(&self) -> Option<&Checked> {
+        let State::Checked(checked) = &self.state else { return None };
+        Some(checked)
     }
 
     /// What was broken before it.
@@ -311,7 +352,11 @@ impl Item {
     /// How long after the failure its `for` has repaired it.
     #[must_use]
     pub fn repaired_after(&self) -> Option<SimDuration> {
-        let Repair::Started { at, .. } = self.failure.as_ref()?.repair else { return None };
+        let ((Some(TimedFailure { repair: Repair::Started { at, .. }, .. }), _)
+        | (_, Some(Mend { at, is_done: true, .. }))) = (&self.failure, &self.mend)
+        else {
+            return None;
+        };
         Some(at.since(self.account()?.began_at))
     }
 
@@ -319,12 +364,23 @@ impl Item {
     #[must_use]
     pub fn is_failure(&self) -> bool {
         let has_harmed = self.account().is_some_and(|it| !it.outcome.harms.is_empty());
-        !matches!(self.cue.deed, Deed::Change(_)) || self.cue.expect.is_some() || has_harmed
+        !matches!(self.cue.deed, Deed::Change(_) | Deed::AddNodes(_))
+            || self.cue.expect.is_some()
+            || has_harmed
     }
 
     /// One for each of its expectations. None is met before the account is complete.
     #[must_use]
     pub fn verdicts(&self) -> Vec<Verdict> {
+        if matches!(self.cue.deed, Deed::Check(_)) {
+            let measured = match self.checked() {
+                Some(checked) if checked.holds && checked.is_vacuous => Err(Unmeasured::EmptyList),
+                Some(checked) => Ok(Figure::Flag(checked.holds)),
+                None => Err(Unmeasured::Unfinished),
+            };
+            return vec![Verdict { cost: "check", expected: Figure::Flag(true), measured }];
+        }
+
         let Some(expected) = &self.cue.expect else { return Vec::new() };
         verdict::judge(expected, self.account().filter(|it| it.ending().is_some()), self.plan())
     }

@@ -2,6 +2,9 @@
 //! entry of its timeline.
 
 mod item;
+pub mod suggestions;
+pub mod variants;
+mod whole;
 
 use std::sync::Arc;
 
@@ -15,10 +18,11 @@ use podlab_session::Session;
 use podlab_session::past::Past;
 use podlab_session::session::Branch;
 
-use crate::account::{Act, PATIENCE, accounts};
+use crate::account::{Account, Act, PATIENCE, accounts};
 use crate::recorder::{Findings, Recorder};
 use crate::recording::{Ailment, Fact, Recording};
 use crate::rehearsal::{LabError, STEPS_MAX};
+use crate::verdict::{self, Verdict};
 pub use item::{CommandRun, Item};
 
 /// How often a run that may be over is asked whether it is.
@@ -35,10 +39,14 @@ pub struct Programme {
     pub started_at: SimTime,
     /// What *why* says of the things that are unwell at the end.
     pub last_causes: Vec<Message>,
+    /// What the whole run has cost. `None` until it has been played to its end.
+    pub whole: Option<Account>,
     recorder: Recorder,
     findings: Findings,
     /// Those of the entries, of their preparations, and of a learner who types.
     acts: Vec<Act>,
+    /// Where the file has a `duration`, or the run is compared with another.
+    fixed_end: Option<SimTime>,
     reviewed_at: SimTime,
     last_step: u64,
     is_over: bool,
@@ -62,14 +70,21 @@ impl Programme {
             items: Schedule::of(lesson).cues().iter().cloned().map(Item::new).collect(),
             started_at: lesson.arrived_at(),
             last_causes: Vec::new(),
+            whole: None,
             recorder: Recorder::new(cluster),
             findings: Findings::default(),
             acts: Vec::new(),
+            fixed_end: ScenarioSpec::of(lesson.scenario())
+                .duration
+                .map(|it| lesson.arrived_at() + it.0),
             reviewed_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
             is_over: false,
         };
-        if programme.items.is_empty() && programme.fixed_end().is_none() {
+        if programme.items.is_empty()
+            && programme.fixed_end.is_none()
+            && ScenarioSpec::of(lesson.scenario()).expect.is_none()
+        {
             programme.stop(cluster);
         }
         programme
@@ -88,12 +103,15 @@ impl Programme {
 
     /// The results of a whole experiment.
     #[must_use]
-    pub fn finished(mut run: Run) -> Self {
-        let mut programme = Self::of(run.lesson(), run.cluster());
-        while !programme.is_over() {
-            programme.step(&mut run);
+    pub fn finished(run: Run) -> Self {
+        Self::of(run.lesson(), run.cluster()).finish(run)
+    }
+
+    fn finish(mut self, mut run: Run) -> Self {
+        while !self.is_over() {
+            self.step(&mut run);
         }
-        programme
+        self
     }
 
     #[must_use]
@@ -125,6 +143,19 @@ impl Programme {
         self.last_causes.truncate(CAUSES_MAX);
     }
 
+    /// One for each field of `spec.expect`.
+    #[must_use]
+    pub fn verdicts_of_whole(&self) -> Vec<Verdict> {
+        let expected = ScenarioSpec::of(&self.scenario).expect;
+        expected.map_or_else(Vec::new, |it| verdict::judge(&it, self.whole.as_ref(), None))
+    }
+
+    /// Those of the entries, and then those of the whole run.
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<Verdict> {
+        self.items.iter().flat_map(Item::verdicts).chain(self.verdicts_of_whole()).collect()
+    }
+
     /// The requests that were lost, and that no entry is charged with.
     #[must_use]
     pub fn unexplained_losses(&self) -> u64 {
@@ -138,15 +169,8 @@ impl Programme {
     pub fn length(&self) -> usize {
         let begun = self.items.iter().filter(|item| item.has_begun());
         begun
-            .map(|it| {
-                1 + it.account().map_or(0, crate::Account::length) + usize::from(it.is_over())
-            })
+            .map(|it| 1 + it.account().map_or(0, Account::length) + usize::from(it.is_over()))
             .sum()
-    }
-
-    /// Where the file has a `duration`.
-    fn fixed_end(&self) -> Option<SimTime> {
-        Some(self.started_at + ScenarioSpec::of(&self.scenario).duration?.0)
     }
 
     fn acted_at(&self) -> SimTime {
@@ -161,7 +185,7 @@ impl Programme {
             .items
             .iter()
             .filter_map(|item| item.next_due(self.started_at))
-            .chain(self.fixed_end());
+            .chain(self.fixed_end);
         due.filter(|at| *at > now).fold(now + self.recorder.interval(acted_at), SimTime::min)
     }
 
@@ -187,6 +211,7 @@ impl Programme {
         }
         if self.is_due_to_end(cluster) {
             self.stop(cluster);
+            self.whole = Some(whole::account(&self.recorder, &self.items, cluster));
         } else if cluster.steps() >= self.last_step {
             self.stop(cluster);
             self.items
@@ -198,7 +223,7 @@ impl Programme {
 
     fn is_due_to_end(&mut self, cluster: &Cluster) -> bool {
         let now = cluster.now();
-        if let Some(end) = self.fixed_end() {
+        if let Some(end) = self.fixed_end {
             return now >= end;
         }
 
@@ -217,7 +242,7 @@ impl Programme {
 
     /// Works out the accounts from what has been recorded.
     fn review(&mut self, cluster: &Cluster) {
-        let is_final = self.fixed_end().is_some_and(|end| cluster.now() >= end);
+        let is_final = self.fixed_end.is_some_and(|end| cluster.now() >= end);
         let accounts = accounts(&self.recorder, &self.acts, &mut self.findings, cluster, is_final);
         for item in &mut self.items {
             item.take_account(&accounts);

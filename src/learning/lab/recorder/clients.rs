@@ -6,7 +6,9 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, ObjectKey};
 use podlab_network::{Load, Outcome};
+use podlab_scenario::assumptions::visitors;
 
+use super::latency::Stopwatch;
 use super::pods::Pods;
 use crate::recording::{
     Client, Count, Fact, LaneId, Loss, Recording, Requests, State, Subject, Timeouts,
@@ -26,6 +28,7 @@ pub(super) struct Clients {
 
 #[derive(Clone)]
 struct Meter {
+    stopwatch: Stopwatch,
     first: Requests,
     last: Requests,
     /// How many of the requests from well before the recording have timed out.
@@ -71,13 +74,16 @@ impl Clients {
                 name,
                 address,
                 lane,
+                service: visitors::service_of(cluster, spec),
                 patience,
                 counts: Vec::new(),
                 timeouts: Vec::new(),
+                durations: Vec::new(),
             });
             let stale = stale_timeouts(load, now);
             let first = counters(load, stale);
             meters.push(Meter {
+                stopwatch: Stopwatch::new(index, load, stale),
                 first,
                 last: first,
                 stale,
@@ -94,6 +100,7 @@ impl Clients {
             if recording.until <= recording.from + recording.clients[index].patience {
                 meter.stale = stale_timeouts(load, recording.from);
             }
+            meter.stopwatch.observe(cluster.now(), load, meter.stale, recording);
             let before = std::mem::replace(&mut meter.last, counters(load, meter.stale));
             let lost = meter.last.lost - before.lost;
             let served = meter.last.sent - before.sent - lost;
@@ -201,6 +208,9 @@ impl Meter {
         let pod = first.and_then(|it| slice.pods.with_address(&it.endpoint?.to_string()));
         let through = match pod {
             Some(known) => Some(known.lane(recording)),
+            None if let Some(key) = &recording.clients[slice.index].service => {
+                recording.find(&Subject::Service(key.clone()))
+            }
             None => service_called(load, how, recording),
         };
         recording.set(at, lane, State::Losing { how, is_total: total.is_some() }, through);

@@ -22,6 +22,8 @@ pub(super) struct Machines {
     nodes: SortedMap<Name, Arc<Node>>,
     /// Those that send no heartbeat, with the reason.
     silent: SortedMap<Name, Machine>,
+    /// Those that have joined during the recording, and have not been Ready yet.
+    joining: SortedSet<Name>,
     /// Those that are cordoned, or have a taint that evicts.
     pub(super) closed: SortedSet<Name>,
 }
@@ -90,8 +92,16 @@ impl Machines {
             self.closed.insert(Arc::clone(name));
         }
         let old = self.nodes.insert(Arc::clone(name), Arc::clone(node));
+        if old.is_none() && write.at > recording.from {
+            let lane = recording.lane(Subject::Node(Arc::clone(name)));
+            recording.say(write.at, lane, Fact::NodeJoins {});
+            self.joining.insert(Arc::clone(name));
+        }
+
         let lane = self.record(write.at, name, recording);
-        if let Some(fact) = old.and_then(|old| change(cluster, write.at, &old, node)) {
+        if node.is_ready() && self.joining.remove(name) {
+            recording.say(write.at, lane, Fact::NewNodeReady {});
+        } else if let Some(fact) = old.and_then(|old| change(cluster, write.at, &old, node)) {
             recording.say(write.at, lane, fact);
         }
     }

@@ -7,8 +7,10 @@ mod causes;
 mod claims;
 mod clients;
 mod control_plane;
+mod data;
 mod events;
 mod findings;
+mod latency;
 mod machines;
 mod pods;
 mod quotas;
@@ -30,6 +32,7 @@ pub(crate) use workloads::{LASTING_KINDS, is_rolled_out};
 use crate::recording::{Fact, Recording, Subject};
 use clients::Clients;
 use control_plane::ControlPlane;
+use data::Data;
 use machines::Machines;
 use pods::Pods;
 use services::Services;
@@ -47,6 +50,7 @@ pub(crate) struct Recorder {
     pods: Pods,
     services: Services,
     stops: Stops,
+    data: Data,
     control_plane: ControlPlane,
     clients: Clients,
 }
@@ -62,6 +66,7 @@ impl Recorder {
             pods: Pods::default(),
             services: Services::default(),
             stops: Stops::default(),
+            data: Data::default(),
             control_plane: ControlPlane::of(cluster),
             clients: Clients::new(cluster, &mut recording),
             recording,
@@ -77,6 +82,7 @@ impl Recorder {
 
         recorder.pods.workloads.age(&mut recorder.recording);
         claims::measure(cluster, &recorder.pods, &mut recorder.recording);
+        recorder.data = Data::new(cluster, &recorder.pods, &mut recorder.recording);
         recorder.recording.forget_history();
         recorder
     }
@@ -127,6 +133,7 @@ impl Recorder {
         stops.observe(cluster, recording);
         pods.find_blocking_budgets(cluster, machines, recording);
         claims::measure(cluster, pods, recording);
+        self.data.observe(cluster, pods, recording);
         self.services.examine(cluster, recording);
         self.control_plane.observe(cluster, fault_at, recording);
         self.clients.observe(cluster, pods, recording);

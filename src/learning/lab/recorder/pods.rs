@@ -8,7 +8,9 @@ use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_printers::PodSummary;
-use podlab_scenario::failure::{budgets_of, is_pod_of_application, unkept_data, workload_of};
+use podlab_scenario::failure::{
+    budgets_of, is_database, is_pod_of_application, unkept_data, workload_of,
+};
 
 use super::machines::Machines;
 use super::store::Write;
@@ -60,11 +62,12 @@ impl Pods {
                 known.lane(recording);
             }
             self.workloads.count(pod, None, Some(&known.state));
-            self.keep(known);
+            self.keep(known, recording);
         }
     }
 
-    fn keep(&mut self, known: Known) {
+    fn keep(&mut self, known: Known, recording: &mut Recording) {
+        recording.has_data = recording.has_data || has_claim(&known.pod) || is_database(&known.pod);
         let key = key_of(&known.pod);
         if has_claim(&known.pod) {
             self.claimants.insert(key.clone());
@@ -74,6 +77,10 @@ impl Pods {
 
     pub(super) fn get(&self, key: &ObjectKey) -> Option<&Arc<Known>> {
         self.known.get(key).or_else(|| self.removed.get(key))
+    }
+
+    pub(super) fn lane_of(&self, pod: &Pod, recording: &mut Recording) -> LaneId {
+        self.get(&key_of(pod)).expect("it is one of these").lane(recording)
     }
 
     pub(super) fn with_address(&self, address: &str) -> Option<&Arc<Known>> {
@@ -141,7 +148,7 @@ impl Pods {
         for workload in left.iter().chain([&joined]) {
             self.workloads.record(at, workload, Some(lane), recording);
         }
-        self.keep(new);
+        self.keep(new, recording);
         lane
     }
 
@@ -352,6 +359,10 @@ fn changes(cluster: &Cluster, old: &Known, new: &Known, machines: &Machines) -> 
         (_, Phase::Off) if old.state.node.is_none() => {
             facts.push(Fact::PlacedInVain { node: pod.node_name().into() })
         }
+        // The kubelet has evicted it.
+        (_, Phase::Succeeded | Phase::Failed) if is_meant_to_last(pod) => {
+            facts.extend(departure(cluster, old))
+        }
         (_, Phase::Succeeded) => facts.push(Fact::Completed {}),
         _ if !is_meant_to_last(pod) => {}
         (_, Phase::Ready) if !old.was_ready => {
@@ -372,12 +383,12 @@ fn changes(cluster: &Cluster, old: &Known, new: &Known, machines: &Machines) -> 
     facts
 }
 
-/// What goes with a Pod that is deleted. One that has never been ready has been given no data.
+/// What goes with a Pod that ends for good. One that has never been ready has been given no data.
 fn departure(cluster: &Cluster, known: &Known) -> Option<Fact> {
     if known.state.node.is_none() {
         return Some(Fact::Withdrawn {});
     }
-    if !known.was_ready {
+    if !known.was_ready || known.pod.is_terminal() {
         return None;
     }
 

@@ -127,7 +127,6 @@ impl Services {
         });
     }
 
-    /// A stand-in calls nobody, so the database behind one is among these.
     pub(super) fn unreached(&self, cluster: &Cluster, pods: &Pods) -> SortedSet<ObjectKey> {
         let called = called_addresses(cluster);
         let mut is_reached: SortedMap<ObjectKey, bool> = SortedMap::new();

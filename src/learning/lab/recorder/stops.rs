@@ -139,7 +139,9 @@ impl Stopping {
             if exit.at.since(since).as_secs() > seconds {
                 recording.say(exit.at, self.lane, Fact::KilledLate {});
             }
-            if let (Some(last), 0) = (record.lines.last(), self.lines_told) {
+            if let (Some(last), 0) =
+                (record.lines.iter().rfind(|it| !it.text.starts_with("podlab: ")), self.lines_told)
+            {
                 recording.say(exit.at, self.lane, Fact::LastWords { line: shortened(&last.text) });
             }
         } else {

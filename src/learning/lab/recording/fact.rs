@@ -37,6 +37,8 @@ podlab_explain::messages! {
         "lab-node-not-ready-late" => NodeNotReadyLate { age: u64, seconds: u64 },
         "lab-node-reports-not-ready" => NodeReportsNotReady {},
         "lab-node-ready" => NodeReady {},
+        "lab-node-joins" => NodeJoins {},
+        "lab-new-node-ready" => NewNodeReady {},
         "lab-node-pressure" => NodePressure { condition: &'static str },
         "lab-cordoned" => Cordoned {},
 
@@ -76,6 +78,8 @@ podlab_explain::messages! {
         "lab-restarted" => Restarted {},
         "lab-crash-back-off" => CrashBackOff {},
         "lab-data-in-pod" => DataInPod { has_claim: bool, folder: String },
+        "lab-marker-lost" => MarkerLost {},
+        "lab-marker-kept" => MarkerKept {},
         "lab-empty-dir-gone" => EmptyDirGone { volumes: Vec<String> },
 
         "lab-probe-failed" => ProbeFailed { probe: String },
@@ -108,6 +112,8 @@ podlab_explain::messages! {
         "lab-volume-deleted" => VolumeDeleted {},
         "lab-volume-retained" => VolumeRetained {},
         "lab-requests-fail" => RequestsFail { how: &'static str },
+        "lab-requests-slow" => RequestsSlow { millis: u64, usual: u64 },
+        "lab-fast-again" => FastAgain {},
         "lab-address-was-cached" => AddressWasCached { seconds: u64 },
         "lab-served-again" => ServedAgain { is_after_timeout: bool },
 
@@ -182,7 +188,13 @@ impl Fact {
 
     /// Whether it takes back an earlier fact about the same object.
     pub(crate) fn is_return(&self) -> bool {
-        matches!(self, Self::ServedAgain { .. } | Self::EndpointsBack {} | Self::ClaimHasRoom {})
+        matches!(
+            self,
+            Self::ServedAgain { .. }
+                | Self::FastAgain {}
+                | Self::EndpointsBack {}
+                | Self::ClaimHasRoom {}
+        )
     }
 
     /// Whether a container has ended although its Pod was to stay.
@@ -199,8 +211,12 @@ impl Fact {
     #[must_use]
     pub fn tone(&self) -> Tone {
         match self {
-            Self::ServedAgain { .. } | Self::ApiBack {} | Self::AllReady { .. } => Tone::Relief,
+            Self::ServedAgain { .. }
+            | Self::FastAgain {}
+            | Self::ApiBack {}
+            | Self::AllReady { .. } => Tone::Relief,
             Self::RequestsFail { .. }
+            | Self::RequestsSlow { .. }
             | Self::CommandFailed { .. }
             | Self::ScriptFailed { .. }
             | Self::Unschedulable { .. }
@@ -214,6 +230,7 @@ impl Fact {
             | Self::HookFailed {}
             | Self::BudgetBlocks { .. }
             | Self::DataInPod { .. }
+            | Self::MarkerLost {}
             | Self::ClaimFull {}
             | Self::VolumeDeleted {}
             | Self::NoQuorum { .. }

@@ -37,6 +37,8 @@ pub struct Recording {
     pub(crate) waits: Vec<Line>,
     /// The workloads of which a Pod had called somebody when it failed, and may have depended on them.
     pub(crate) callers: SortedSet<LaneId>,
+    /// Whether a Pod has a claim or is a database, so that a loss of data would be noticed.
+    pub(crate) has_data: bool,
     pub secrets: Secrets,
 }
 
@@ -60,6 +62,8 @@ pub enum Subject {
     Service(ObjectKey),
     /// By its index in [`Recording::clients`].
     Client(usize),
+    /// Of that client, which has this lane only if its answers have become slow.
+    Latency(usize),
 }
 
 #[derive(Clone, Debug)]
@@ -119,12 +123,24 @@ pub struct Client {
     /// What it asks for: the path, after the host unless all clients call the same one.
     pub address: Name,
     pub lane: LaneId,
+    /// Only for podlab's own visitors.
+    pub(crate) service: Option<ObjectKey>,
     /// For how long it waits for an answer, with all its retries.
     pub(crate) patience: SimDuration,
     /// Its own counters, from zero at the beginning. A request counts when it ends.
     pub(crate) counts: Vec<Count>,
     /// In the order of time.
     pub(crate) timeouts: Vec<Timeouts>,
+    /// In the order of time.
+    pub(crate) durations: Vec<Durations>,
+}
+
+/// Requests that have taken equally long to get a good answer, or to be given up.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Durations {
+    pub(crate) at: SimTime,
+    pub(crate) millis: u64,
+    pub(crate) count: u64,
 }
 
 /// The losses of one [`Count`] that were sent to this Pod, and got no answer.
@@ -254,7 +270,9 @@ impl Subject {
             | Self::Quota(key)
             | Self::Service(key) => Some(key.clone()),
             Self::Node(name) => Some(ObjectKey::new(Kind::Node, "", &**name)),
-            Self::Timeline | Self::Leader(_) | Self::Api | Self::Client(_) => None,
+            Self::Timeline | Self::Leader(_) | Self::Api | Self::Client(_) | Self::Latency(_) => {
+                None
+            }
         }
     }
 
@@ -264,7 +282,7 @@ impl Subject {
             Self::Timeline | Self::Node(_) => 0,
             Self::Leader(_) | Self::Api | Self::Pod(_) => 1,
             Self::Workload(_) | Self::Claim(_) | Self::Quota(_) | Self::Service(_) => 2,
-            Self::Client(_) => 3,
+            Self::Client(_) | Self::Latency(_) => 3,
         }
     }
 }
@@ -322,6 +340,17 @@ impl Period {
 }
 
 impl Client {
+    /// The 99th percentile in milliseconds. `None` if every request has failed at once.
+    #[must_use]
+    pub fn latency_in(&self, period: Period) -> Option<u64> {
+        let later = &self.durations[self.durations.partition_point(|it| it.at < period.from)..];
+        let mut counts: SortedMap<u64, u64> = SortedMap::new();
+        for durations in later.iter().take_while(|it| it.at < period.to) {
+            *counts.entry(durations.millis).or_default() += durations.count;
+        }
+        percentile(&counts, 99)
+    }
+
     #[must_use]
     pub fn requests_in(&self, period: Period) -> Requests {
         let before = |at| {
@@ -331,4 +360,16 @@ impl Client {
         let (first, last) = (before(period.from), before(period.to.max(period.from)));
         Requests { sent: last.sent - first.sent, lost: last.lost - first.lost }
     }
+}
+
+/// Of values with their counts.
+pub(crate) fn percentile(counts: &SortedMap<u64, u64>, percent: u64) -> Option<u64> {
+    let mut left = (counts.values().sum::<u64>() * percent).div_ceil(100);
+    for (value, count) in counts.iter() {
+        if left <= *count {
+            return Some(*value);
+        }
+        left -= count;
+    }
+    None
 }

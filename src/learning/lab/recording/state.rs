@@ -17,6 +17,11 @@ pub enum State {
         how: Loss,
         is_total: bool,
     },
+    /// How long a client's answers take: usually, or when they have become slow.
+    Latency {
+        millis: u64,
+        is_slow: bool,
+    },
     /// kube-proxy falls back on the Pods that are `leaving` while none is ready. `is_misrouted` says
     /// that *why* finds fault with the Service although it has endpoints.
     Endpoints {
@@ -110,6 +115,7 @@ pub enum Machine {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ailment {
     Losing,
+    Slow,
     Unreachable,
     NoReadyPod,
     FewReplicas,
@@ -126,7 +132,7 @@ pub enum Ailment {
 
 impl Ailment {
     /// Causes stand before their effects.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::ReadOnly,
         Self::NoLeader,
         Self::FewReplicas,
@@ -135,6 +141,7 @@ impl Ailment {
         Self::Unreachable,
         Self::Full,
         Self::Losing,
+        Self::Slow,
         Self::NoReadyPod,
         Self::MachineOut,
         Self::Starting,
@@ -175,6 +182,7 @@ impl State {
                 (!matches!(machine, Machine::Ready | Machine::Cordoned)).into()
             }
             (Ailment::Stuck, Self::FailedJob)
+            | (Ailment::Slow, Self::Latency { is_slow: true, .. })
             | (Ailment::Full, Self::Claim { is_full: true, .. })
             | (Ailment::NoLeader, Self::Leader(None))
             | (Ailment::ReadOnly, Self::Api { is_writable: false }) => 1,

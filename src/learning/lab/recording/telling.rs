@@ -66,8 +66,10 @@ impl Who {
             (Subject::Pod(key), Some(workload)) => {
                 Self::Pod { key: key.clone(), workload: workload.clone() }
             }
-            (Subject::Client(_), _) if recording.clients.len() == 1 => Self::Client(None),
-            (Subject::Client(index), _) => {
+            (Subject::Client(_) | Subject::Latency(_), _) if recording.clients.len() == 1 => {
+                Self::Client(None)
+            }
+            (Subject::Client(index) | Subject::Latency(index), _) => {
                 Self::Client(Some(recording.clients[*index].name.clone()))
             }
             (subject, _) => Self::Other(subject.clone()),

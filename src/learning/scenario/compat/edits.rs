@@ -52,13 +52,10 @@ fn timeline(
         }
         None => format::TimelineEntry {
             at: Offset { span, is_before_arrival: false },
-            failure: None,
-            target: None,
-            lasts: None,
-            expect: None,
             fault,
             apply,
             run,
+            ..format::TimelineEntry::default()
         },
     };
     new.into_iter().map(entry).collect()

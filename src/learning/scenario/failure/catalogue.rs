@@ -50,6 +50,10 @@ pub fn find<'s>(scenario: &'s Scenario, name: &str) -> Result<&'s Failure, PlanE
         return Ok(found);
     }
 
+    if let Some(entry) = super::foreign::entry_for(name) {
+        return Err(PlanError::ForeignName { name: name.to_owned(), entry });
+    }
+
     let mut nearest = search(&failures, name);
     if nearest.is_empty() {
         // In `bad-image`, the last word says most.

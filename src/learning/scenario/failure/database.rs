@@ -3,8 +3,10 @@
 use podlab_cluster::Cluster;
 use podlab_machine::fs::path;
 use podlab_machine::image::{ImageSpec, Reference, gaps};
-use podlab_model::core::{ConfigMap, Container, Secret, VolumeMount};
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_model::Pod;
+use podlab_model::core::{Container, VolumeMount};
+
+use crate::settings::{self, Setting};
 
 /// The last part of the names of images whose programs keep data.
 const DATABASES: &str = "cassandra clickhouse-server cockroach couchdb elasticsearch etcd influxdb kafka \
@@ -30,11 +32,12 @@ pub struct UnkeptData {
 
 /// Whether it runs the server of a well-known database or queue. More replicas of that would each
 /// have data of their own.
-pub(super) fn is_database(pod: &Pod) -> bool {
+#[must_use]
+pub fn is_database(pod: &Pod) -> bool {
     pod.spec.containers.iter().any(is_server)
 }
 
-fn is_server(container: &Container) -> bool {
+pub(crate) fn is_server(container: &Container) -> bool {
     let image = container.image.as_deref().and_then(|it| Reference::parse(it).ok());
     let name = image.as_ref().and_then(|it| it.repository.rsplit('/').next());
     let Some(name) = DATABASES.split_whitespace().find(|known| Some(*known) == name) else {
@@ -68,7 +71,7 @@ pub fn unkept_data(cluster: &Cluster, pod: &Pod) -> Option<UnkeptData> {
         let reference = Reference::parse(container.image.as_deref()?).ok()?;
         let image = cluster.nodes().iter().next()?.machine.catalogue().get(&reference);
         let image = image.as_ref().map(|it| &*it.spec);
-        let folder = image.and_then(|it| data_folder(it, &settings(cluster, pod, container)));
+        let folder = image.and_then(|it| data_folder(it, &settings::of(cluster, pod, container)));
 
         let is_kept = match image.zip(folder.as_ref()) {
             Some((image, folder)) => {
@@ -98,9 +101,9 @@ fn outlasts(pod: &Pod, mount: &VolumeMount) -> bool {
 }
 
 /// `None` if the image declares none, or if a setting has a value that only a shell can work out.
-fn data_folder(image: &ImageSpec, settings: &[String]) -> Option<String> {
+fn data_folder(image: &ImageSpec, settings: &[Setting]) -> Option<String> {
     let volume = image.volumes.first().filter(|_| !gaps::is_thin(&image.name))?;
-    let lines = settings.iter().flat_map(|it| it.lines());
+    let lines = settings.iter().flat_map(|it| it.name.lines().chain(it.value.lines()));
     let words = lines
         .filter(|line| !line.trim_start().starts_with('#'))
         .flat_map(|line| line.split([' ', '\t', '=', ':', '"', '\'', ';']))
@@ -118,43 +121,4 @@ fn data_folder(image: &ImageSpec, settings: &[String]) -> Option<String> {
             None => image.env.get("PGDATA").unwrap_or(volume),
         };
     Some(path::absolute(&image.working_dir, folder))
-}
-
-/// What a container is told, the strongest first: its command line, its variables, its mounted files.
-fn settings(cluster: &Cluster, pod: &Pod, container: &Container) -> Vec<String> {
-    let entries = |kind, name: &str| {
-        let object = cluster.object(&ObjectKey::new(kind, pod.metadata.namespace(), name));
-        let texts = object.iter().filter_map(|it| it.get::<ConfigMap>()?.data.clone()).flatten();
-        let bytes = object.iter().filter_map(|it| it.get::<Secret>()?.data.clone()).flatten();
-        let secrets = bytes.map(|(key, it)| (key, String::from_utf8_lossy(&it.0).into_owned()));
-        Vec::from_iter(texts.chain(secrets))
-    };
-
-    let mut pairs = Vec::new();
-    for variable in container.env.iter().flatten() {
-        let from = variable.value_from.as_ref();
-        let map = from.and_then(|it| it.config_map_key_ref.as_ref());
-        let secret = from.and_then(|it| it.secret_key_ref.as_ref());
-        let source = (map.map(|it| (Kind::ConfigMap, &it.name, &it.key)))
-            .or(secret.map(|it| (Kind::Secret, &it.name, &it.key)));
-        let read = source.and_then(|(kind, name, key)| {
-            entries(kind, name).into_iter().find_map(|(own, value)| (own == *key).then_some(value))
-        });
-        pairs.extend(variable.value.clone().or(read).map(|value| (variable.name.clone(), value)));
-    }
-    for source in container.env_from.iter().flatten() {
-        pairs
-            .extend(source.config_map_ref.iter().flat_map(|it| entries(Kind::ConfigMap, &it.name)));
-        pairs.extend(source.secret_ref.iter().flat_map(|it| entries(Kind::Secret, &it.name)));
-    }
-    // An init container may copy a file to where the server reads it, so all volumes count.
-    for volume in pod.spec.volumes.iter().flatten() {
-        pairs.extend(volume.config_map.iter().flat_map(|it| entries(Kind::ConfigMap, &it.name)));
-        let secret = volume.secret.as_ref().and_then(|it| it.secret_name.as_deref());
-        pairs.extend(secret.into_iter().flat_map(|name| entries(Kind::Secret, name)));
-    }
-
-    let pairs =
-        pairs.into_iter().filter(|(_, value)| !value.is_empty()).flat_map(<[String; 2]>::from);
-    command_line(container).cloned().chain(pairs).collect()
 }

@@ -6,14 +6,13 @@ use serde::{Deserialize, Serialize};
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
 use podlab_model::networking::NetworkPolicy;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
 use super::database::is_database;
 use super::manifest::{budgets_of, hook_lacks_shell};
 use super::site::{Domain, Site, in_namespace, workload_of};
+use super::stopping::Stopping;
 
-/// As long as the hook of the built-in protections sleeps.
-const HOOK_SECONDS: i64 = 10;
 /// As many replicas as the built-in protections spread.
 const SPREAD: usize = 3;
 
@@ -47,6 +46,8 @@ pub enum Need {
     Stateless,
     #[error("a Deployment that is no database and has neither a claim nor an autoscaler")]
     Scalable,
+    #[error("a Deployment without a claim whose autoscaler allows three replicas")]
+    Autoscaled,
     #[error("a workload whose Pods are on fewer than three nodes, although there are more")]
     Unspread,
     #[error("a Pod that no disruption budget counts yet")]
@@ -54,9 +55,13 @@ pub enum Need {
     #[error("a container with a preStop hook that can run")]
     PreStop,
     #[error(
-        "a container without a preStop hook that can run, and a grace period of more than 10 s"
+        "a container without a preStop hook that can run, and 10 s to spare in its grace period"
     )]
     NoPreStop,
+    #[error("a container without a preStop hook that can run, and without the time for one")]
+    ShortGrace,
+    #[error("a container that needs longer to stop than its grace period")]
+    SlowStop,
     #[error("a container with a readiness probe")]
     ReadinessProbe,
     #[error("an image that has a shell")]
@@ -153,14 +158,24 @@ impl Need {
             Self::Stateless => site.workload()?.kind() == Kind::Deployment && site.claim().is_err(),
             Self::Scalable => {
                 Self::Stateless.check(cluster, site)?;
-                !is_database(site.pod()?) && !has_autoscaler(cluster, site.workload()?)
+                !is_database(site.pod()?) && site.autoscaler(cluster).is_err()
+            }
+            Self::Autoscaled => {
+                Self::Stateless.check(cluster, site)?;
+                site.autoscaler(cluster)?["spec"]["maxReplicas"].as_u64() >= Some(SPREAD as u64)
             }
             Self::Unspread => !is_spread(cluster, site.pod()?),
             Self::NoBudget => budgets_of(cluster, site.pod()?).is_empty(),
             Self::PreStop => has_hook(cluster, site)?,
             Self::NoPreStop => {
-                !has_hook(cluster, site)?
-                    && site.pod()?.spec.termination_grace_period_seconds > Some(HOOK_SECONDS)
+                !has_hook(cluster, site)? && Stopping::of(cluster, site)?.has_room_for_hook()
+            }
+            Self::ShortGrace => {
+                !has_hook(cluster, site)? && !Stopping::of(cluster, site)?.has_room_for_hook()
+            }
+            Self::SlowStop => {
+                let stopping = Stopping::of(cluster, site)?;
+                stopping.needed_seconds >= stopping.grace_seconds.max(1)
             }
             Self::ReadinessProbe => site.container()?.readiness_probe.is_some(),
             Self::Shell => site.running(cluster)?.image.spec.shell.is_some(),
@@ -215,11 +230,6 @@ fn may_stop_first(site: &Site) -> Result<bool, Need> {
     let percent = most.as_str().and_then(|it| it.strip_suffix('%')?.parse::<i64>().ok());
     let share = percent.zip(site.replicas()).map(|(percent, replicas)| percent * replicas / 100);
     Ok(most.as_i64().or(share).is_some_and(|pods| pods > 0))
-}
-
-fn has_autoscaler(cluster: &Cluster, workload: &Object) -> bool {
-    let mut all = in_namespace(cluster, Kind::HorizontalPodAutoscaler, workload.namespace());
-    all.any(|it| it["spec"]["scaleTargetRef"]["name"] == workload.name())
 }
 
 fn is_spread(cluster: &Cluster, pod: &Pod) -> bool {

@@ -8,14 +8,16 @@ use podlab_cluster::Cluster;
 use podlab_engine::{Sort, SortedMap};
 use podlab_kubectl::words::quoted;
 use podlab_model::patch::go_print;
-use podlab_model::{Meta, ObjectKey, yaml};
+use podlab_model::{Kind, Meta, ObjectKey, yaml};
 
 use super::need::Need;
 use super::repeat::{Repeat, SIZES};
 use super::site::Site;
 use super::spec::{Change, Edit, Failure, Protection, Target};
-use super::survey::Survey;
-use super::variable::{Variable, names_in};
+use super::survey::{Survey, find_object};
+use super::timed::Break;
+use super::variable::{Variable, names_in, ready_siblings};
+use crate::format::{Amount, Share};
 use crate::text::Text;
 
 /// In these fields of a manifest Kubernetes takes only texts, even where they look like numbers.
@@ -33,12 +35,25 @@ pub struct Plan {
     values: SortedMap<Variable, Value>,
     /// Only if it repeats an earlier plan.
     pub repeat: Option<Repeat>,
+    /// Only if a timeline has given it a `count`.
+    pub victims: Option<Victims>,
+}
+
+/// How many of a workload's ready Pods a failure strikes.
+#[derive(Clone, Copy, Debug)]
+pub struct Victims {
+    pub count: usize,
+    pub ready: usize,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
     #[error("there is no failure \"{name}\"; the nearest are {}", .nearest.join(", "))]
     UnknownFailure { name: String, nearest: Vec<String> },
+    #[error(
+        "\"{name}\" is another tool's name; in podlab, the nearest entry of a timeline is {{at: 10s, {entry}}}"
+    )]
+    ForeignName { name: String, entry: &'static str },
     #[error("there is no \"{name}\"; {}", .near.as_ref().map_or("write a target like deployment/web or node/node-1".into(), |near| format!("did you mean {near}?")))]
     UnknownTarget { name: String, near: Option<String> },
     #[error("\"{name}\" is in several namespaces; write it like {namespace}/{name}")]
@@ -106,7 +121,52 @@ impl Plan {
         let Some(repeat) = repeat else { return Self::new(failure, cluster, target) };
         let mut plan = Self::new(&repeat.prepared(failure), cluster, target)?;
         plan.values.extend(repeat.sizes.iter().cloned());
+
+        // A larger node does not raise the request, and a smaller cluster lacks some of the masters.
+        if let Some(cpus) = plan.values.get(&Variable::TooManyCpus).map(go_print)
+            && let Some(Value::String(flags)) = plan.values.get_mut(&Variable::TooMuchCpu)
+        {
+            let each =
+                flags.split(' ').map(|it| it.trim_end_matches(char::is_numeric).to_owned() + &cpus);
+            *flags = Vec::from_iter(each).join(" ");
+        }
+        if let Some(Value::String(names)) = plan.values.get_mut(&Variable::Majority) {
+            *names = Vec::from_iter(names.split(' ').take(cluster.control_plane_nodes().len()))
+                .join(" ");
+        }
         Ok(Self { repeat: Some(repeat.clone()), ..plan })
+    }
+
+    /// The plan for an entry of a timeline. A share of the Pods is rounded up.
+    pub(super) fn of_break(
+        failure: &Failure,
+        cluster: &Cluster,
+        wanted: &Break,
+    ) -> Result<Self, PlanError> {
+        let mut plan =
+            Self::repeating(failure, cluster, wanted.target.as_deref(), wanted.like.as_ref())?;
+        if let Some(delay) = wanted.delay {
+            plan.values.insert(Variable::Delay, delay.to_string().into());
+        }
+
+        let is_one_pod = wanted
+            .target
+            .as_ref()
+            .is_some_and(|it| find_object(cluster, it).is_ok_and(|it| it.kind == Kind::Pod));
+        let implied =
+            (is_one_pod && plan.values.contains_key(&Variable::Pods)).then_some(Amount::Count(1));
+        if let Some(amount) = wanted.count.or(implied) {
+            let names = ready_siblings(cluster, plan.site.pod()?);
+            let count = match amount {
+                Amount::Count(count) => count.min(names.len() as u64),
+                Amount::Share(share) => (share.0 * names.len() as u64).div_ceil(Share::ALL.0),
+            } as usize;
+            plan.values.extend(
+                [Variable::Pod, Variable::Pods].map(|it| (it, names[..count].join(" ").into())),
+            );
+            plan.victims = Some(Victims { count, ready: names.len() });
+        }
+        Ok(plan)
     }
 
     /// What another plan needs to repeat this one.
@@ -148,6 +208,7 @@ impl Plan {
             target,
             values: SortedMap::new(),
             repeat: None,
+            victims: None,
         };
 
         plan.resolve(cluster, &failure.needs, &failure.say, &changes)?;
@@ -252,6 +313,12 @@ impl Plan {
     pub fn anywhere(&self) -> Self {
         let site = if self.site.pod().is_ok() { self.site.clone() } else { Site::default() };
         Self { site, ..self.clone() }
+    }
+
+    /// It can be caused with one master, but then shows nothing of a quorum.
+    #[must_use]
+    pub fn is_about_majority(&self) -> bool {
+        self.values.contains_key(&Variable::Majority)
     }
 
     /// Whether both are the same failure of the same target.
@@ -367,6 +434,29 @@ impl Plan {
                 in_pod(&json!({"tolerations": Vec::from_iter(kept.chain([new]))}))
             }
         }
+    }
+
+    /// An edit as one of the `patches` of a variant.
+    #[must_use]
+    pub fn patch(&self, edit: &Edit) -> Value {
+        let mut patch = self.fill_value(&self.document(edit));
+        let workload = self.site.focus();
+        let (kind, name) = match edit {
+            Edit::Apply(_) => (patch["kind"].take(), patch["metadata"]["name"].take()),
+            Edit::Service(_) => ("Service".into(), self.fill("${service}").into()),
+            Edit::Quota(_) => ("ResourceQuota".into(), self.fill("${quota}").into()),
+            _ => (
+                workload.as_ref().map(|it| it.kind.name()).into(),
+                workload.as_ref().map(|it| &*it.name).into(),
+            ),
+        };
+
+        patch["kind"] = kind;
+        patch["metadata"]["name"] = name;
+        if let Some(key) = workload.filter(|it| *it.namespace != *"default") {
+            patch["metadata"]["namespace"] = (*key.namespace).into();
+        }
+        patch
     }
 
     /// The lines of YAML that an edit puts into a manifest.

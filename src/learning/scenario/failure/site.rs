@@ -14,7 +14,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use super::database::is_database;
 use super::need::Need;
 use super::spec::Target;
-use super::survey::pod_sites;
+use super::survey::{mounts, pod_sites};
 
 /// Half of it still lets the runtime create a container.
 const MEBIBYTES_MIN: u64 = 12;
@@ -71,6 +71,11 @@ impl Site {
         self.service.as_ref().map(Object::key)
     }
 
+    #[must_use]
+    pub fn has_database(&self) -> bool {
+        self.pod.as_deref().is_some_and(is_database)
+    }
+
     /// Those of its Pod.
     pub fn images(&self) -> impl Iterator<Item = &str> {
         let specs = self.pod.iter().map(|pod| &pod.spec);
@@ -122,18 +127,40 @@ impl Site {
         self.workload().ok()?.to_value()["spec"]["replicas"].as_i64()
     }
 
+    /// The one that has the port to which its Service sends, or else the first.
     pub(super) fn container(&self) -> Result<&Container, Need> {
-        self.pod()?.spec.containers.first().ok_or(Need::Pod)
+        let target = self.target_port();
+        let containers = self.pod()?.spec.containers.iter();
+        let serving = containers.clone().find(|container| {
+            container.ports.iter().flatten().any(|port| match target {
+                Some(IntOrString::Int(number)) => port.container_port == *number,
+                Some(IntOrString::String(name)) => port.name.as_ref() == Some(name),
+                None => false,
+            })
+        });
+        serving.or(containers.into_iter().next()).ok_or(Need::Pod)
+    }
+
+    fn target_port(&self) -> Option<&IntOrString> {
+        let spec = self.service.as_ref()?.get::<Service>()?.spec.as_ref()?;
+        spec.ports.as_ref()?.first()?.target_port.as_ref()
+    }
+
+    /// The first claim to which its container can write, or the one that is wanted.
+    pub(super) fn find_mount(&self, wanted: Option<&ObjectKey>) -> Option<Mount> {
+        let mut all = mounts(self.pod.as_ref()?, self.container().ok()?);
+        all.find(|mount| wanted.is_none_or(|claim| mount.claim == *claim))
     }
 
     pub(super) fn running<'c>(&self, cluster: &'c Cluster) -> Result<&'c RunningContainer, Need> {
-        let (meta, name) = (&self.pod()?.metadata, &self.container()?.name);
-        let sandboxes = cluster.node(self.node()?).ok_or(Need::Node)?.machine.sandboxes();
-        let own = sandboxes.filter(|it| {
-            *it.config.namespace == *meta.namespace() && *it.config.name == *meta.name()
-        });
-        let containers = own.flat_map(|sandbox| sandbox.containers.values());
-        containers.filter(|it| *it.config.name == **name).max_by_key(|it| it.id).ok_or(Need::Pod)
+        instance_of(cluster, self.pod()?, self.container()?).ok_or(Need::Pod)
+    }
+
+    pub(super) fn autoscaler(&self, cluster: &Cluster) -> Result<Value, Need> {
+        let workload = self.workload()?;
+        let mut all = in_namespace(cluster, Kind::HorizontalPodAutoscaler, workload.namespace());
+        all.find(|it| it["spec"]["scaleTargetRef"]["name"] == workload.name())
+            .ok_or(Need::Autoscaled)
     }
 
     pub(super) fn mebibytes_used(&self, cluster: &Cluster) -> Result<u64, Need> {
@@ -144,9 +171,7 @@ impl Site {
 
     /// The one to which its Service sends, or else the first on which it listens.
     pub(super) fn port(&self, cluster: &Cluster) -> Result<i32, Need> {
-        let service = self.service.as_ref().and_then(Object::get::<Service>);
-        let first = service.and_then(|it| it.spec.as_ref()?.ports.as_ref()?.first());
-        if let Some(IntOrString::Int(port)) = first.and_then(|it| it.target_port.as_ref()) {
+        if let Some(IntOrString::Int(port)) = self.target_port() {
             return Ok(*port);
         }
 
@@ -215,6 +240,20 @@ impl Site {
             .min_by_key(|it| (Some(&it.name) != self.machine.as_ref(), !it.etcd.is_leader()));
         best.map(|it| &*it.name).ok_or(Need::Master)
     }
+}
+
+/// The latest instance of a container on the machine of its Pod.
+pub(crate) fn instance_of<'c>(
+    cluster: &'c Cluster,
+    pod: &Pod,
+    container: &Container,
+) -> Option<&'c RunningContainer> {
+    let meta = &pod.metadata;
+    let sandboxes = cluster.node(pod.node_name())?.machine.sandboxes();
+    let own = sandboxes
+        .filter(|it| *it.config.namespace == *meta.namespace() && *it.config.name == *meta.name());
+    let containers = own.flat_map(|sandbox| sandbox.containers.values());
+    containers.filter(|it| *it.config.name == *container.name).max_by_key(|it| it.id)
 }
 
 /// The Deployment or other controller of a Pod, or else the Pod itself. It reads no other object,

@@ -198,6 +198,22 @@ pub enum Edit {
     Apply(Value),
 }
 
+impl Failure {
+    /// Whether its commands work for several Pods as they do for one.
+    pub(crate) fn takes_count(&self) -> bool {
+        let deletes = self.has_in_run("delete pod ${pod} --wait=false") && self.check.is_none();
+        self.prepare.is_empty() && (deletes || self.has_in_run("${pods}"))
+    }
+
+    pub(crate) fn takes_delay(&self) -> bool {
+        self.has_in_run("${delay}")
+    }
+
+    fn has_in_run(&self, text: &str) -> bool {
+        serde_json::json!(self.run).to_string().contains(text)
+    }
+}
+
 impl Edit {
     /// The fields or the object that it has.
     pub fn fields_mut(&mut self) -> &mut Value {

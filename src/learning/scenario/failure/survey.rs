@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{Sort, SortedSet};
-use podlab_model::core::Service;
+use podlab_model::core::{Container, Service};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, suggest};
 
 use super::application::is_pod_of_application;
@@ -56,18 +56,18 @@ impl Survey {
             _ if *pod.metadata.namespace() != *key.namespace => false,
             Kind::Pod => *pod.metadata.name() == *key.name,
             Kind::Service => object.as_ref().is_some_and(|service| selects(service, pod)),
-            Kind::PersistentVolumeClaim => mounts(pod).any(|mount| mount.claim == *key),
+            Kind::PersistentVolumeClaim => {
+                pod.spec.containers.iter().flat_map(|it| mounts(pod, it)).any(|it| it.claim == *key)
+            }
             Kind::ResourceQuota => true,
             _ => workload_of(pod) == *key,
         };
 
         let mut sites = pod_sites(cluster, &belongs);
         for site in &mut sites {
-            match (key.kind, &site.pod) {
-                (Kind::Service, _) => site.service.clone_from(&object),
-                (Kind::PersistentVolumeClaim, Some(pod)) => {
-                    site.claim = mounts(pod).find(|mount| mount.claim == *key);
-                }
+            match key.kind {
+                Kind::Service => site.service.clone_from(&object),
+                Kind::PersistentVolumeClaim => site.claim = site.find_mount(Some(key)),
                 _ => {}
             }
         }
@@ -86,6 +86,12 @@ impl Survey {
             Some(text) => Self::around(cluster, &find_object(cluster, text)?),
             None => Self::of(cluster),
         })
+    }
+
+    /// The workload of its likeliest site.
+    #[must_use]
+    pub fn focus(&self) -> Option<ObjectKey> {
+        self.sites.first()?.focus()
     }
 
     #[must_use]
@@ -135,10 +141,13 @@ pub(super) fn pod_sites(cluster: &Cluster, is_wanted: &dyn Fn(&Pod) -> bool) -> 
     let mut sites = Vec::from_iter(first_of_each.take(OFFERED_MAX).map(|pod| Site {
         owner: cluster.object(&workload_of(pod)),
         service: services.iter().find(|service| selects(service, pod)).cloned(),
-        claim: mounts(pod).next(),
+        claim: None,
         machine: pod.node().cloned(),
         pod: Some(Arc::clone(pod)),
     }));
+    for site in &mut sites {
+        site.claim = site.find_mount(None);
+    }
     sites.stable_sort_by_key(|site| {
         let is_visited = site.focus().is_some_and(|workload| visited.contains(&workload));
         (
@@ -162,10 +171,9 @@ pub fn selects(service: &Object, pod: &Pod) -> bool {
         })
 }
 
-/// The claims to which the first container of a Pod can write.
-fn mounts(pod: &Pod) -> impl Iterator<Item = Mount> {
-    let mounts =
-        pod.spec.containers.iter().take(1).flat_map(|it| it.volume_mounts.iter().flatten());
+/// The claims to which a container can write.
+pub(super) fn mounts(pod: &Pod, container: &Container) -> impl Iterator<Item = Mount> {
+    let mounts = container.volume_mounts.iter().flatten();
     mounts.filter(|mount| mount.read_only != Some(true)).filter_map(|mount| {
         let volume = pod.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
         let name = &*volume.persistent_volume_claim.as_ref()?.claim_name;

@@ -7,16 +7,22 @@ use podlab_engine::{SimDuration, SimTime};
 
 use super::catalogue::find;
 use super::plan::{Plan, PlanError};
+use super::repeat::Repeat;
 use super::script::{Progress, Script};
+use crate::format::Amount;
 use crate::scenario::Scenario;
 
 /// What an entry of a timeline asks for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Break {
     pub failure: String,
     pub target: Option<String>,
     /// `None` if it is not to be repaired.
     pub lasts: Option<SimDuration>,
+    pub count: Option<Amount>,
+    pub delay: Option<SimDuration>,
+    /// In a variant, it strikes as hard as it did in the file as it is.
+    pub like: Option<Repeat>,
 }
 
 /// Such a failure, once its script has been started.
@@ -48,7 +54,7 @@ impl TimedFailure {
         cluster: &Cluster,
     ) -> Result<(Self, Input), PlanError> {
         let failure = find(scenario, &wanted.failure)?;
-        let plan = Arc::new(Plan::new(failure, cluster, wanted.target.as_deref())?);
+        let plan = Arc::new(Plan::of_break(failure, cluster, wanted)?);
 
         let repair = match wanted.lasts {
             None => Repair::Never,

@@ -7,7 +7,9 @@ use serde_json::{Value, json};
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
 use podlab_kubectl::words::quoted;
+use podlab_machine::image::stand_in;
 use podlab_machine::kernel::Container as RunningContainer;
+use podlab_machine::runtime::stand_in::has_served;
 use podlab_model::core::{Container, Node};
 use podlab_model::resources::{pod_limits, pod_requests};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity, Resources};
@@ -15,6 +17,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity, Resources};
 use super::need::Need;
 use super::site::{Domain, Site, default_class, workload_of};
 use super::spec::Failure;
+use super::stopping::{HOOK_SECONDS, Stopping};
 
 /// A quota with room for more Pods would take too long to fill.
 const QUOTA_ROOM_MAX: i64 = 50;
@@ -35,12 +38,17 @@ pub(super) enum Variable {
     Rollback,
     Pod,
     AnyPod,
+    Pods,
+    Delay,
     ServiceAccount,
     Container,
     Command,
     Repository,
     Port,
     ReadinessProbe,
+    EnoughGrace,
+    GraceWithHook,
+    Autoscaler,
     TooManyCpus,
     TooMuchCpu,
     TooLittleMemory,
@@ -79,7 +87,8 @@ pub(super) enum Variable {
 
 impl Variable {
     /// Their values change when a Pod or a master is replaced.
-    pub(super) const OF_PLACE: [Self; 9] = [
+    pub(super) const OF_PLACE: [Self; 10] = [
+        Self::Pods,
         Self::Pod,
         Self::Node,
         Self::Zone,
@@ -127,6 +136,8 @@ impl Variable {
 
             Self::Pod => json!(site.pod()?.metadata.name()),
             Self::AnyPod => json!(any_pod(site.pod()?, labels().ok())),
+            Self::Pods => json!(ready_siblings(cluster, site.pod()?).join(" ")),
+            Self::Delay => json!("300ms"),
             Self::ServiceAccount => {
                 json!(site.pod()?.spec.service_account_name.as_deref().unwrap_or("default"))
             }
@@ -138,6 +149,9 @@ impl Variable {
                 Some(own) => json!(own),
                 None => json!({"tcpSocket": {"port": site.port(cluster)?}, "periodSeconds": 2}),
             },
+            Self::EnoughGrace => json!(Stopping::of(cluster, site)?.grace_with(0)),
+            Self::GraceWithHook => json!(Stopping::of(cluster, site)?.grace_with(HOOK_SECONDS)),
+            Self::Autoscaler => site.autoscaler(cluster)?["metadata"]["name"].take(),
             Self::TooManyCpus => json!(too_many_cpus(cluster)?),
             // A request may not exceed the limit.
             Self::TooMuchCpu if pod_limits(&site.pod()?.spec).milli_cpu > 0 => {
@@ -209,6 +223,18 @@ pub fn unknown_variables(failure: &Failure) -> SortedSet<String> {
     names_in(&json!(failure).to_string()).filter(is_unknown).map(str::to_owned).collect()
 }
 
+/// The names of this Pod and of the other ready ones of its workload.
+pub(super) fn ready_siblings(cluster: &Cluster, pod: &Pod) -> Vec<String> {
+    let (workload, mut names) = (workload_of(pod), vec![pod.metadata.name().to_owned()]);
+    for other in cluster.all::<Pod>() {
+        let is_up = other.is_ready() && !other.metadata.is_terminating();
+        if is_up && other.metadata.name() != names[0] && workload_of(&other) == workload {
+            names.push(other.metadata.name().to_owned());
+        }
+    }
+    names
+}
+
 fn quantity(value: &Value) -> Option<Quantity> {
     Quantity::parse(value.as_str()?).ok()
 }
@@ -264,6 +290,11 @@ fn rollback(site: &Site, replicas: i64) -> Result<String, Need> {
 /// A container's program as a line for its own shell, without a shell that a failure has put around
 /// it. Variables stay variables, since their values may come from a Secret.
 fn command(written: &Container, running: &RunningContainer) -> String {
+    // A stand-in would take the place of the shell too, if that named a file of the real image.
+    if stand_in::is_unknown(&running.image.spec) && has_served(running) {
+        return stand_in::PROGRAM.to_owned();
+    }
+
     // The image gives the first words, unless the manifest has a command.
     let own = Vec::from_iter(written.command.iter().chain(&written.args).flatten());
     let of_image = running.argv.iter().take(running.argv.len().saturating_sub(own.len()));

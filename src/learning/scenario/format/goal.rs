@@ -188,7 +188,7 @@ impl TryFrom<WrittenPart> for GoalPart {
         let expect = expect.filter(|it| *it != Expectation::default());
         let expect =
             expect.ok_or("a part with `break` needs `expect`, such as {requestsLost: 0}")?;
-        let wanted = Break { failure, target, lasts: lasts.map(|span| span.0) };
+        let wanted = Break { failure, target, lasts: lasts.map(|span| span.0), ..Break::default() };
         let challenge = Some(Challenge { wanted, expect });
         Ok(Self { expr: "true".into(), unmet, met, points: points.max(1), name, needs, challenge })
     }

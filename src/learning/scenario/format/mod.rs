@@ -4,6 +4,7 @@
 //! A new field is one line in one of these structs. The loader, the schema and the lint's list of
 //! known fields all follow from them, and code reads the field from [`ScenarioSpec::of`].
 
+mod amount;
 mod goal;
 mod image;
 mod question;
@@ -24,6 +25,7 @@ use podlab_cluster::ClusterSpec;
 use podlab_machine::image::Behaviour;
 
 use super::assessment::Assessment;
+use super::assumptions::Correction;
 use super::experiment::Defaults;
 use super::pages::Pages;
 use super::paper::Vary;
@@ -32,6 +34,8 @@ use super::size::SmallSize;
 use super::snapshot::Snapshot;
 use super::staging::Staging;
 use super::text::Text;
+use super::variant::Variant;
+pub use amount::{Amount, Share};
 pub use goal::{Goal, GoalPart, met_text};
 pub use image::Image;
 pub use question::{Choice, Predict, RightOption};
@@ -39,7 +43,7 @@ pub(crate) use question::{check_answers, number_answer_commands};
 pub use step_solutions::WAIT_FOR_STEP;
 pub(crate) use step_solutions::complete_steps;
 pub use time::{Duration, Offset};
-pub use timeline::{Expectation, TimelineEntry};
+pub use timeline::{Expectation, NewNodes, TimelineEntry};
 
 /// A lesson or an experiment in one YAML file.
 #[derive(Clone, Debug, Deserialize, JsonSchema)]
@@ -146,6 +150,10 @@ pub struct ScenarioSpec {
     /// its last entry, and longer while Kubernetes is waiting for something.
     #[serde(default)]
     pub duration: Option<Duration>,
+    /// Corrects what an experiment assumes of the workloads for which stand-ins run, by `NAME` or
+    /// `NAMESPACE/NAME`.
+    #[serde(default)]
+    pub workloads: BTreeMap<String, Correction>,
     /// For thousands of nodes or Pods: the time before the learner arrives leaves no Normal Events
     /// and no causes, and Pods are scheduled and started without the usual delays.
     #[serde(default)]
@@ -153,6 +161,15 @@ pub struct ScenarioSpec {
     /// What happens by itself, counted from the learner's arrival or the start of the experiment.
     #[serde(default)]
     pub timeline: Vec<TimelineEntry>,
+    /// What the whole run of an experiment may cost.
+    #[serde(default)]
+    pub expect: Option<Expectation>,
+    /// Other set-ups in which an experiment plays the same timeline, to be compared with it.
+    #[serde(default)]
+    pub variants: Vec<Variant>,
+    /// In a variant: how hard each failure has struck in the file as it is, by the index of its cue.
+    #[serde(skip)]
+    pub(crate) strikes: crate::variant::Strikes,
     /// The story, step by step.
     #[serde(default)]
     pub steps: Vec<Step>,

@@ -80,8 +80,12 @@ impl Breakdown {
     pub fn evaluate(&self, cluster: &Cluster, lesson: &Lesson) -> Vec<Part<'_>> {
         let resolver =
             Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
+        self.parts(&resolver)
+    }
+
+    pub(super) fn parts(&self, resolver: &Resolver<'_>) -> Vec<Part<'_>> {
         let parts = self.probes.iter().flat_map(|probe| {
-            std::iter::once(probe.evaluate(&resolver)).chain(probe.script_parts(&resolver))
+            std::iter::once(probe.evaluate(resolver)).chain(probe.script_parts(resolver))
         });
 
         // Below the top level, a list or an object has no value that is worth a line.

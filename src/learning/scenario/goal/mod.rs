@@ -14,6 +14,7 @@
 pub mod breakdown;
 pub mod cached_expression;
 pub mod call;
+pub mod check;
 pub mod container_exit;
 mod demands;
 mod environment;

@@ -474,7 +474,8 @@ impl<'s> Lint<'s> {
 
     fn machines(&self) -> Vec<String> {
         let cluster = &self.scenario.spec().cluster;
-        cluster.control_plane_names().chain(cluster.worker_names()).collect()
+        let added = crate::new_nodes::all(&self.scenario.format).into_iter().map(|it| it.name);
+        cluster.control_plane_names().chain(cluster.worker_names()).chain(added).collect()
     }
 }
 

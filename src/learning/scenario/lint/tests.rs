@@ -60,17 +60,17 @@ a.yaml:47:20: warning: the image "ngnix:1.27" does not exist; its Pods will not 
 a.yaml:5:19: warning: there is no track "shceduling"
   did you mean scheduling?
 "#);
-    insta::assert_snapshot!(first_finding("kubectl set resources deployment web --requests=cpu=250m\n  - name", "kubectl set resuorces deployment web\n  - name"), @r#"a.yaml:194:7: error: kubectl set resuorces deployment web: error: unknown command "resuorces deployment web""#);
-    insta::assert_snapshot!(first_finding("hold: 3s", "hold: soon"), @r#"a.yaml:178:13: error: "soon" is no duration; write it like 500ms, 30s or 1m30s"#);
+    insta::assert_snapshot!(first_finding("kubectl set resources deployment web --requests=cpu=250m\n  - name", "kubectl set resuorces deployment web\n  - name"), @r#"a.yaml:199:7: error: kubectl set resuorces deployment web: error: unknown command "resuorces deployment web""#);
+    insta::assert_snapshot!(first_finding("hold: 3s", "hold: soon"), @r#"a.yaml:183:13: error: "soon" is no duration; write it like 500ms, 30s or 1m30s"#);
     insta::assert_snapshot!(first_finding("name: node, count: 3, allocatable: {cpu: \"2\"", "name: node, count: 3, allocatable: {cpu: two"), @r#"a.yaml:22:7: error: nodes: allocatable cpu "two" of pool "node" is no quantity; write it like 500m, 4, 8Gi"#);
-    insta::assert_snapshot!(first_finding("get('Deployment', 'default', 'web').replicas > 1", "deployment('default', 'web').replicas > 1"), @r#"
-a.yaml:205:13: error: there is no function `deployment()` (character 1 of the expression)
-  did you mean `deployments()`?
-"#);
-    insta::assert_snapshot!(first_finding("en: Compare what", "en: kubectl set resources deployment web --requests=cpu=250m, what"), @r#"
-a.yaml:180:7: error: this hint contains a whole command of a solution: set resources deployment web --requests=cpu=250m
-  the third hint may give the whole answer, the first two must not
-"#);
+    insta::assert_snapshot!(first_finding("get('Deployment', 'default', 'web').replicas > 1", "deployment('default', 'web').replicas > 1"), @"
+    a.yaml:210:13: error: there is no function `deployment()` (character 1 of the expression)
+      did you mean `deployments()`?
+    ");
+    insta::assert_snapshot!(first_finding("en: Compare what", "en: kubectl set resources deployment web --requests=cpu=250m, what"), @"
+    a.yaml:185:7: error: this hint contains a whole command of a solution: set resources deployment web --requests=cpu=250m
+      the third hint may give the whole answer, the first two must not
+    ");
 }
 
 #[test]

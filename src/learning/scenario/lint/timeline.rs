@@ -4,7 +4,7 @@ use podlab_engine::Sort;
 use podlab_model::suggest::edit_distance;
 use podlab_model::{Kind, suggest};
 
-use super::Lint;
+use super::{Lint, Severity};
 use crate::board;
 use crate::experiment::is_experiment;
 use crate::failure::{self, Break, PlanError, Target};
@@ -13,6 +13,7 @@ use crate::schedule::{Deed, cues};
 use crate::script::Effect;
 use crate::spec::TimelineEntry;
 use crate::timeline::is_script;
+use crate::variant::{Strikes, Variant};
 
 const SUGGESTIONS: usize = 3;
 
@@ -22,6 +23,35 @@ impl Lint<'_> {
         if cues(self.scenario).is_empty() && is_whole {
             let hint = "add timeline: [{at: 10s, break: pending}]; a lesson has `steps` instead";
             self.warning("/spec", "nothing happens in this experiment", hint.to_owned());
+        }
+        if self.gaps.is_empty() && !self.scenario.format.variants.is_empty() {
+            self.variants();
+        }
+    }
+
+    /// Reports the errors that only a variant has.
+    fn variants(&mut self) {
+        let errors = |variant: &Variant| match variant.scenario(self.scenario, Strikes::new()) {
+            Ok(changed) => Ok(Vec::from_iter(
+                super::lint(&changed).into_iter().filter(|it| it.severity == Severity::Error),
+            )),
+            Err(message) => Err(message),
+        };
+        let Ok(known) = errors(&Variant::default()) else { return };
+
+        let results = Vec::from_iter(self.scenario.format.variants.iter().map(errors));
+        for (index, result) in results.into_iter().enumerate() {
+            let at = format!("/spec/variants/{index}");
+            match result {
+                Err(message) => self.error(&at, message, None),
+                Ok(found) => {
+                    // A target that a variant lacks is part of its result.
+                    let own = found.into_iter().filter(|it| !it.path.contains("timeline"));
+                    for new in own.filter(|it| known.iter().all(|old| old.message != it.message)) {
+                        self.error(&at, new.message, new.hint);
+                    }
+                }
+            }
         }
     }
 
@@ -48,6 +78,7 @@ impl Lint<'_> {
             }
 
             let does_nothing = scenario.break_of(index).is_none()
+                && scenario.written_entry(index).is_none_or(|it| it.add_nodes.is_none())
                 && entry.fault.is_none()
                 && entry.apply.is_empty()
                 && entry.run.is_empty();
@@ -56,7 +87,7 @@ impl Lint<'_> {
                 && !self.gaps.has_unknown_field(&at)
                 && !self.gaps.touch(&at)
             {
-                let hint = "put it into the entry whose cost it limits, as in {at: 10s, break: sigterm, expect: {requestsLost: 0}}";
+                let hint = "move it to `spec.expect` for the whole run, or put it into the entry whose cost it limits, as in {at: 10s, break: sigterm, expect: {requestsLost: 0}}";
                 self.error(
                     &pointer,
                     "this entry does nothing, so its `expect` has nothing to measure",

@@ -57,6 +57,13 @@ pub(crate) fn findings(
     recovery.findings
 }
 
+/// The entry of the timeline, or the variant, that a value is in.
+fn entry_of(pointer: &str) -> Option<&str> {
+    let end = pointer.match_indices('/').nth(3).map_or(pointer.len(), |(at, _)| at);
+    (pointer.starts_with("/spec/timeline/") || pointer.starts_with("/spec/variants/"))
+        .then(|| &pointer[..end])
+}
+
 struct Recovery<'f> {
     folder: Option<&'f Folder>,
     draft: Draft<'f>,
@@ -135,7 +142,12 @@ impl Recovery<'_> {
         };
 
         let is_in_lesson = error.file == self.draft.file;
-        let is_follow_up = is_in_lesson && self.gaps.explain_error(&pointer, &complaint);
+        // The fields of an entry or a variant depend on each other, so one that is left out is missed.
+        let is_in_repaired_entry = entry_of(&pointer).is_some_and(|entry| {
+            self.changes.iter().any(|it| it.value.is_none() && entry_of(&it.pointer) == Some(entry))
+        }) && !matches!(complaint, Complaint::UnknownField { .. });
+        let is_follow_up =
+            is_in_lesson && (is_in_repaired_entry || self.gaps.explain_error(&pointer, &complaint));
         if !is_follow_up {
             self.note(Finding::of_load_error(error));
         }

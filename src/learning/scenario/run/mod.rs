@@ -87,6 +87,28 @@ pub fn check(run: &mut Run) {
     run.run_while(SCRIPT_TIME_MAX, |run| board::is_checking(&run.lesson));
 }
 
+/// The cluster of a scenario as it is before the learner arrives.
+///
+/// # Errors
+/// As for [`Run::open`].
+pub fn settled(scenario: &Scenario, seed: u64) -> Result<Cluster, RunError> {
+    let mut cluster = scenario.boot(seed)?;
+    match scenario.settle(&mut cluster) {
+        Some(refusal) => Err(RunError::Manifest(refusal)),
+        None => Ok(cluster),
+    }
+}
+
+/// A run in a copy of that cluster, which begins after a delay.
+#[must_use]
+pub fn delayed(scenario: &Arc<Scenario>, settled: &Cluster, delay: SimDuration) -> Run {
+    let mut cluster = settled.clone();
+    if delay > SimDuration::ZERO {
+        cluster.run_until(cluster.now() + delay);
+    }
+    Run::begin(Arc::clone(scenario), cluster)
+}
+
 impl Run {
     /// Builds the cluster, applies the scenario's objects, waits until the cluster has settled, and
     /// begins the lesson.
@@ -95,11 +117,11 @@ impl Run {
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, RunError> {
         let scenario = crate::scenario::with_edits(scenario);
-        let mut cluster = scenario.boot(seed)?;
-        if let Some(refusal) = scenario.settle(&mut cluster) {
-            return Err(RunError::Manifest(refusal));
-        }
+        let cluster = settled(&scenario, seed)?;
+        Ok(Self::begin(scenario, cluster))
+    }
 
+    fn begin(scenario: Arc<Scenario>, cluster: Cluster) -> Self {
         let mut lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
         lesson.words.is_scripted = true;
         let mut run = Self {
@@ -119,7 +141,7 @@ impl Run {
         run.observe();
         run.pass_intro();
         run.wait_for_setups();
-        Ok(run)
+        run
     }
 
     fn wait_for_setups(&mut self) {

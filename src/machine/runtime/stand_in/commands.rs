@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use podlab_engine::CauseId;
 
-use super::runs_in;
+use super::{conduct_of, runs_in};
 use crate::cri::{ContainerId, ExecConfig, Expectations, MachineEventKind};
 use crate::fs::{Errno, path};
 use crate::image::gaps::{self, Knowledge};
+use crate::image::spec::Template;
 use crate::image::{Executable, ProgramSpec, stand_in, start_file};
 use crate::kernel::descriptor::OpenKind;
 use crate::kernel::spawn::ResolvedCommand;
@@ -89,7 +90,14 @@ impl Kernel<'_> {
         let mut words = lookup.argv.iter().flat_map(|it| it.split(SEPARATORS));
         let sleeps = exec.timeout.is_none() && words.any(|it| path::base_name(it) == "sleep");
         if runs_in(container) && !sleeps {
-            return Ok(described_command(stand_in::skipping(None), lookup.argv.into()));
+            let is_early = exec.timeout.is_some()
+                && container.init.is_some_and(|it| self.is_stand_in_starting(it));
+            let check = if is_early {
+                stand_in::failing("the stand-in has not started yet.", 1)
+            } else {
+                stand_in::skipping(None)
+            };
+            return Ok(described_command(check, lookup.argv.into()));
         }
         self.fill_gap(lookup, found, Role::Check)
     }
@@ -152,7 +160,9 @@ impl Kernel<'_> {
             Role::Asked => stand_in::refusing(&argv[0]),
             Role::Main if stand_in::question(&argv).is_some() => stand_in::refusing(&argv[0]),
             // What a script starts again and again is its server.
-            Role::Step if is_build || !state.skipped.contains(&argv) => {
+            Role::Step
+                if is_build || argv[0] != stand_in::PROGRAM && !state.skipped.contains(&argv) =>
+            {
                 state.skip(Arc::clone(&argv));
                 let note = format!("{} cannot run here, and is skipped.", stand_in::shown(&argv));
                 self.note_gap(id, &note, cause);
@@ -237,7 +247,12 @@ impl Kernel<'_> {
         } else {
             stand_in::note_on_command(&argv, &expected)
         };
-        let program = stand_in::serving(image, &note, &expected, container.stop_signal());
+        let mut program = stand_in::serving(image, &note, &expected, container.stop_signal());
+        if let Some(conduct) = conduct_of(self) {
+            for listen in &mut program.listen {
+                listen.after = Template(format!("{}ms", conduct.starts_after.as_millis()));
+            }
+        }
 
         self.note_gap(id, &note, cause);
         described_command(program, argv)
@@ -262,7 +277,7 @@ impl Kernel<'_> {
         }
 
         let words = arguments.iter().flat_map(|argument| argument.split(SEPARATORS));
-        words.filter(|word| word.starts_with('/')).all(|word| {
+        words.filter(|word| word.starts_with('/') && *word != stand_in::PROGRAM).all(|word| {
             let parts = path::parts("/", word);
             let folder = &parts[..parts.len().saturating_sub(1).max(parts.len().min(1))];
             view.find(&format!("/{}", folder.join("/"))).is_ok()

@@ -1,15 +1,17 @@
 //! Stand-ins in a running container, by the rule of [`gaps`](crate::image::gaps).
 //!
 //! `commands` replaces programs, `failures` catches what goes wrong for lack of their work, and
-//! `ports` opens the ports that only a client knows.
+//! `ports` opens the ports that only a client knows. `conduct` has what an experiment assumes of them.
 
 mod commands;
+mod conduct;
 mod failures;
 mod ports;
 
 use std::sync::Arc;
 
 pub(crate) use commands::{Lookup, Role};
+pub use conduct::{Callee, Conduct, assume, assumed, conduct_of};
 pub use ports::server_for;
 
 use super::Machine;
@@ -65,6 +67,12 @@ impl Container {
 #[must_use]
 pub fn runs_in(container: &Container) -> bool {
     container.is_unknown() || container.stand_ins.has_served
+}
+
+/// Like [`runs_in`], but not for an unknown image that only runs a script of its manifest.
+#[must_use]
+pub fn has_served(container: &Container) -> bool {
+    container.stand_ins.has_served
 }
 
 /// Whether the container lacks files that a real one would have made.

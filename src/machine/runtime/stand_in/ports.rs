@@ -51,6 +51,7 @@ impl Kernel<'_> {
 
     fn open_for(&mut self, server: Option<HostPid>, port: u16) {
         if let Some(server) = server
+            && !self.is_stand_in_starting(server)
             && !self.sandbox.config.host_network
             && !self.sandbox.listeners.contains_key(&port)
         {

@@ -157,6 +157,12 @@ fn is_true(seen: &Testimony, failure: &Value, harm: &Value) -> bool {
 
     match kind.as_str() {
         _ if name == "coredns" => true,
+        "slow" => {
+            let answers =
+                seen.during("latency/", period).filter(|it| super::lanes::is_slow(&it.facts));
+            let last = answers.map(|it| it.period.to).reduce(f64::max);
+            last.is_some_and(|last| fits(last - period.from))
+        }
         "no-ready-pod" => fits(time_unless(&|it| it["ready"].as_u64() > Some(0))),
         "few-replicas" => fits(time_unless(&|it| it["ready"].is_number() && !lacks_pods(it))),
         "stuck" => fits(seen.seconds("pod/", period, |it| {

@@ -81,6 +81,12 @@ fn check_span(trial: &Trial, lane: &Value, span: &Value) {
         "api" => !seen.ever("write/api", inner, |it| it["writable"] != span["writable"]),
         "claim" => !seen.ever(&format!("df/{name}"), inner, |it| it["full"] != span["full"]),
         "leader" if name != "etcd" => leads(seen, name, &span["node"], inner),
+        "latency" if span["slow"] == true => {
+            seen.ever(&key, outer, |it| *it == span["millis"])
+                && [from, to].into_iter().all(|at| seen.ever(&key, Period::around(at), is_slow))
+        }
+        // Fewer than eight slow answers are a hiccup.
+        "latency" => seen.during(&key, inner).filter(|it| is_slow(&it.facts)).count() < 8,
         "client" if span["losing"].is_null() => {
             span["lost"] == 0 && seen.lost(Some(name), inner) == 0.0
         }
@@ -94,7 +100,8 @@ fn check_span(trial: &Trial, lane: &Value, span: &Value) {
     require!(trial, is_true, "{key} has the span {span}, which was not seen");
 
     let fits_between_looks = to - from <= 1.0 / LOOKS_A_SECOND;
-    if fits_between_looks || matches!(text(&lane["kind"]), "api" | "leader" | "client" | "timeline")
+    if fits_between_looks
+        || matches!(text(&lane["kind"]), "api" | "leader" | "client" | "latency" | "timeline")
     {
         return;
     }
@@ -106,6 +113,11 @@ fn check_span(trial: &Trial, lane: &Value, span: &Value) {
             Value::from_iter(seen.during(&key, Period::around(at)).map(|it| it.facts.clone()));
         trial.find(format!("{key} has the span {span}, but around {at:.1} s it was {facts}"));
     }
+}
+
+/// The generated applications answer within a few milliseconds while they are well.
+pub(super) fn is_slow(millis: &Value) -> bool {
+    number(millis) >= 50.0
 }
 
 fn agrees(seen: &Testimony, key: &str, span: &Value, near: Period) -> bool {

@@ -11,6 +11,7 @@ mod harms;
 mod lanes;
 mod sentences;
 mod testimony;
+mod tiers;
 mod twins;
 mod witness;
 
@@ -21,7 +22,7 @@ use std::process::Command;
 use podlab_network::load::LoadStats;
 use serde_json::Value;
 
-use crate::harness::{program, sweep};
+use crate::harness::{program, slow, sweep};
 use case::Case;
 use testimony::{Period, SLACK, Testimony};
 use twins::Twin;
@@ -46,6 +47,15 @@ fn the_report_of_an_experiment_agrees_with_what_kubectl_and_the_clients_see() {
         }
     }
     assert!(failed.is_empty(), "{} of the seeds {seeds} have findings: {failed:?}", failed.len());
+}
+
+#[slow]
+#[test]
+fn the_cases_in_which_the_judge_has_found_a_fault_stay_right() {
+    let folder = tempfile::tempdir().unwrap();
+    for seed in [74, 169, 193] {
+        assert_eq!(judge(seed, folder.path()), Ok(Vec::new()), "seed {seed}");
+    }
 }
 
 #[expect(clippy::disallowed_methods, reason = "whoever runs the test chooses its cases")]

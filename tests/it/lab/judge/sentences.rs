@@ -95,7 +95,8 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
             event("BackOff") || reported(&|it| text(&it["status"]).ends_with("BackOff"))
         }
         "hook-failed" => event("FailedPreStopHook"),
-        "probe-failed" | "pre-stop" => {
+        "pre-stop" => event("Killing") || is("deleted", true.into()),
+        "probe-failed" => {
             // Its Events may have been used up while the API was silent, but the container still ends.
             let has_ended = |it: &Value| {
                 !is("restarts", it["restarts"].clone())
@@ -117,7 +118,10 @@ fn is_true(seen: &Testimony, lane: &Value, line: &Value) -> bool {
         "endpoints-back" => seen.ever(&key, near, |it| it["ready"] != 0),
         "claim-bound" => is("status", "Bound".into()),
         "claim-protected" => is("status", "Terminating".into()),
-        "data-in-pod" | "volume-deleted" => {
+        "marker-kept" => {
+            !seen.ever("data/store", Period { from: 0.0, ..near }, |it| it["kept"] == false)
+        }
+        "data-in-pod" | "volume-deleted" | "marker-lost" => {
             !seen.ever("data/store", seen.since(near.to), |it| it["kept"] == true)
         }
         "requests-fail" => seen.lost(Some(name), near) > 0.0,

@@ -7,6 +7,7 @@ use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_etcd::Revision;
 use podlab_model::Kind;
+use podlab_network::load::client::answer_times;
 use podlab_scenario::Run;
 use serde_json::{Value, json};
 
@@ -26,6 +27,8 @@ struct Witness {
     objects: Objects,
     revision: u64,
     powered: Vec<String>,
+    /// How many answers of each duration, in milliseconds, each client had at the last look.
+    answers: SortedMap<String, SortedMap<u64, u64>>,
     /// The tracks whose last stretch has not ended.
     open: SortedMap<String, Value>,
 }
@@ -95,6 +98,14 @@ impl Witness {
     fn look(&mut self, cluster: &Cluster, now: f64) {
         for load in cluster.loads() {
             self.seen.clients.entry(load.spec.name.to_string()).or_default().push(load.total());
+
+            let key = format!("latency/{}", load.spec.name);
+            for (&millis, &count) in answer_times(load).iter() {
+                if self.answers.entry(key.clone()).or_default().insert(millis, count) != Some(count)
+                {
+                    self.note(&key, now, millis.into());
+                }
+            }
         }
 
         let machines = ["master-1", "master-2", "master-3", "node-1", "node-2"];

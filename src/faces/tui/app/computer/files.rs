@@ -38,17 +38,28 @@ pub trait OwnFolder {
     fn write(&mut self, path: &str, content: &[u8]) -> Result<(), String>;
 }
 
+/// The folder in which podlab was started. Nothing in it is read or replaced.
+pub trait StartFolder {
+    fn name(&self) -> String;
+
+    fn has(&self, file: &str) -> bool;
+
+    /// Fails if the file exists.
+    fn create(&self, file: &str, content: &[u8]) -> Result<(), String>;
+}
+
 /// Where `save` puts files.
 #[derive(Default)]
-pub(super) enum Destination {
+pub(crate) enum Destination {
     #[default]
     Nowhere,
+    Start(Box<dyn StartFolder>),
     Folder(Followed),
     /// With the files that the page has yet to offer.
     Browser(Files),
 }
 
-pub(super) struct Followed {
+pub(crate) struct Followed {
     folder: Box<dyn OwnFolder>,
     mirror: Mirror,
     /// The history that `mirror` belongs to.
@@ -64,6 +75,42 @@ pub(super) struct Followed {
 impl Destination {
     pub(super) fn is_folder(&self) -> bool {
         matches!(self, Self::Folder(_))
+    }
+
+    /// A browser finds a free name by itself.
+    pub(crate) fn has(&self, file: &str) -> bool {
+        match self {
+            Self::Nowhere | Self::Browser(_) => false,
+            Self::Start(folder) => folder.has(file),
+            Self::Folder(it) => it.folder.read(file) != Ok(None),
+        }
+    }
+
+    /// Writes a file that it does not have, and returns where that is now.
+    pub(crate) fn create(
+        &mut self,
+        file: &str,
+        content: &[u8],
+        locale: &Locale,
+    ) -> Result<Option<String>, String> {
+        match self {
+            Self::Nowhere => Ok(None),
+            Self::Start(folder) => folder.create(file, content).map(|()| Some(folder.name())),
+            Self::Folder(it) => {
+                it.folder.write(file, content).map(|()| Some(it.folder.name().to_owned()))
+            }
+            Self::Browser(saved) => {
+                saved.insert(file.to_owned(), content.to_vec().into());
+                Ok(Some(locale.text("save-downloads")))
+            }
+        }
+    }
+}
+
+/// From now on files are saved in this folder, unless the app follows another.
+pub fn save_in(app: &mut App, folder: Box<dyn StartFolder>) {
+    if !app.ui.computer.destination.is_folder() {
+        app.ui.computer.destination = Destination::Start(folder);
     }
 }
 
@@ -255,6 +302,12 @@ fn try_save(
     let names = Vec::from_iter(files.keys().filter(|path| !path.ends_with('/')).cloned());
     let (folder, changed) = match &computer.destination {
         Destination::Nowhere => return Err(locale.text("save-nowhere")),
+        Destination::Start(it)
+            if let Some(path) = files.keys().find(|path| path.contains('/') || it.has(path)) =>
+        {
+            return Err(locale.sentence("save-only-new", &[("path", path), ("folder", &it.name())]));
+        }
+        Destination::Start(it) => (it.name(), Vec::new()),
         Destination::Browser(_) if names.len() != files.len() => {
             return Err(locale.text("save-no-folders"));
         }
@@ -282,6 +335,9 @@ fn try_save(
 
     match &mut computer.destination {
         Destination::Folder(followed) => followed.write(&files)?,
+        Destination::Start(it) => {
+            files.iter().try_for_each(|(name, content)| it.create(name, content))?
+        }
         Destination::Browser(saved) => saved.extend(files),
         Destination::Nowhere => unreachable!("it was refused above"),
     }

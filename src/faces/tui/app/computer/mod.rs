@@ -18,12 +18,14 @@ use super::ui::Ui;
 use crate::screen::consent::{Consent, Question};
 
 pub use downloads::{DownloadError, Downloader, download_with};
-pub use files::{OwnFolder, add_files, follow_folder, save_by_download, take_saved};
+pub use files::{
+    OwnFolder, StartFolder, add_files, follow_folder, save_by_download, save_in, take_saved,
+};
 pub(crate) use files::{look_now, tick};
 
 #[derive(Default)]
 pub(crate) struct Computer {
-    destination: files::Destination,
+    pub(super) destination: files::Destination,
     downloader: Option<Box<dyn Downloader>>,
     /// Those from which the learner has allowed downloads in this session.
     allowed_sites: SortedSet<String>,

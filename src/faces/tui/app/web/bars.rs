@@ -148,7 +148,7 @@ impl TaskBar {
         Some(Self {
             label: context.text(task.label),
             title: task.title,
-            met: task.met.into_iter().map(Option::unwrap_or_default).collect(),
+            met: task.met,
             next: next
                 .map(|(text, meaning)| Remark { text: text.replace(['`', '*'], ""), meaning }),
             button,

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use podlab_app::action::Action;
 use podlab_app::guidance::assessment;
+use podlab_app::lab::results::Summary;
 use podlab_app::locale::minutes_and_seconds;
 use podlab_app::pane::trace::digest::Digest;
 use podlab_app::pane::trace::origin::{Author, Origins};
@@ -12,7 +13,7 @@ use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::web::buttons::press;
 use podlab_app::web::command::{Button, Command, Key};
-use podlab_engine::{SimTime, SortedSet};
+use podlab_engine::{SimTime, Sort, SortedSet};
 use podlab_session::Session;
 
 use crate::app::ui::Ui;
@@ -153,6 +154,14 @@ fn marks(ui: &Ui, active: &ActiveSession, origins: &Digest<Origins>) -> Vec<Mark
     let own = origins.0.iter().rev().filter(|it| it.author == Author::Learner).take(MARKS_MAX);
     let mut marks = Vec::from_iter(own.map(|it| mark(it.cause.at, it.name(&ui.locale))));
     marks.reverse();
+    if let Some(programme) = active.view().lab.programme() {
+        let begun = programme.items.iter().filter(|it| it.has_begun()).take(MARKS_MAX);
+        marks
+            .extend(begun.map(|it| {
+                mark(programme.started_at + it.cue.at, Summary::of(&ui.locale, it).name)
+            }));
+        marks.stable_sort_by_key(|mark| mark.at);
+    }
     marks.extend(session.bookmarks().iter().map(|(at, name)| mark(*at, format!("⚑ {name}"))));
     marks
 }

@@ -9,7 +9,7 @@ use podlab_app::action;
 use podlab_app::class::{ClassLink, Role};
 use podlab_app::context::Context;
 use podlab_app::guidance::{assessment, tabs};
-use podlab_app::lab::account;
+use podlab_app::lab::{account, programme};
 use podlab_app::picture::figure::Figure;
 use podlab_app::picture::scene;
 use podlab_app::picture::spot::Spot;
@@ -79,7 +79,10 @@ fn content(ui: &Ui, depth: usize) -> Option<Content> {
 fn opened(ui: &Ui, back: &str) -> Option<Document> {
     let depth = Some(ui.stack.story_depth()).filter(|depth| *depth != LESSON_DEPTH)?;
     let Content::Document(mut document) = content(ui, depth)? else { return None };
-    document.back = Some(Button::new(ui.locale.text(back), Command::BackToStory));
+    // An experiment has no other story.
+    let is_story = ui.stack.screens()[depth].name() == ScreenName::Account
+        && ui.active.as_ref().and_then(programme::shown).is_some();
+    document.back = (!is_story).then(|| Button::new(ui.locale.text(back), Command::BackToStory));
     Some(document)
 }
 

@@ -60,7 +60,11 @@ fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
     let mut run = lesson("lab", &[]);
     for size in [super::LARGE, super::SMALL, super::LOW] {
         let shown = super::seen(&run, &options, size);
-        assert!(shown.contains("control plane") && shown.contains("3 of 8"), "{shown}");
+        assert!(
+            shown.contains("control plane")
+                && ["pods 3 of 8", "pods 3/8"].iter().any(|it| shown.contains(it)),
+            "{shown}"
+        );
         assert_eq!(shown.matches("→ db").count(), 2, "{shown}");
     }
 

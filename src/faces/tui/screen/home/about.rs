@@ -15,7 +15,7 @@ use crate::screen_context::ScreenContext;
 use crate::widget::text;
 
 /// With fewer rows, the card has no empty ones.
-const AIRY_ROWS_MIN: u16 = 8;
+const AIRY_ROWS_MIN: u16 = 10;
 const SKIP_ROWS_MIN: u16 = 7;
 
 pub(super) fn paint(
@@ -45,8 +45,12 @@ pub(super) fn paint(
     let skip =
         rows::skip_name(context.lesson_list, row).map(|_| ('t', "home-skip", Action::SkipToTask));
     let lab = about.is_next.then_some(('x', "lab-home", Action::OpenLab));
-    let others =
-        Vec::from_iter(lab.into_iter().chain(skip).filter(|_| area.height >= SKIP_ROWS_MIN));
+    let has_experiments = about.is_next && !context.course().is_own();
+    let experiments =
+        has_experiments.then_some(('e', "home-run-experiment", Action::ListExperiments));
+    let others = Vec::from_iter(
+        lab.into_iter().chain(experiments).chain(skip).filter(|_| area.height >= SKIP_ROWS_MIN),
+    );
     let button_row = area.height.saturating_sub(1 + others.len() as u16);
     let room = usize::from(button_row.saturating_sub(2 + gap));
     let mut lines = text::wrap(&about.text.replace('`', ""), columns);

@@ -145,7 +145,9 @@ impl Entry {
         let indent = || (" ".repeat(5), Meaning::Text);
         let head = match row {
             Row::Group { group, is_open } => return Self::of_group(context, group, *is_open),
-            Row::Practice { is_open } => vec![fold(context, *is_open, "")],
+            Row::Experiments { is_open } | Row::Practice { is_open } => {
+                vec![fold(context, *is_open, "")]
+            }
             Row::Extras(_) => vec![indent(), ("+ ".to_owned(), Meaning::Muted)],
             _ => {
                 let mark = scenario_name(list, row).map(|name| course::mark(list, &name));

@@ -192,6 +192,7 @@ impl Home {
             {
                 (Unfolded::Chapter { number, with_extras: false }, *is_open)
             }
+            (Row::Experiments { is_open }, _) => (Unfolded::Experiments, *is_open),
             (Row::Practice { is_open }, _) => (Unfolded::Practice, *is_open),
             _ if *action == Action::Left && is_in_course => (self.unfolded, true),
             _ => return false,
@@ -206,13 +207,28 @@ impl Home {
             (Row::Group { group, .. }, Unfolded::Chapter { number, .. }) => {
                 matches!(group.heading, Heading::Chapter(it, _) if it == number)
             }
-            _ => matches!((row, own), (Row::Practice { .. }, Unfolded::Practice)),
+            _ => matches!(
+                (row, own),
+                (Row::Practice { .. }, Unfolded::Practice)
+                    | (Row::Experiments { .. }, Unfolded::Experiments)
+            ),
         });
 
         // What was unfolded comes into view.
         let heading = self.selected(&rows(list, self.unfolded)).unwrap_or(0);
         self.top.set(Some(heading.saturating_sub(1)));
         true
+    }
+
+    /// Only the course has their heading, so on another path they are searched for.
+    fn show_experiments(&mut self, context: &ScreenContext<'_>) -> UiCommand {
+        *self = Self { unfolded: Unfolded::Experiments, has_picked: true, ..Self::default() };
+        if context.lesson_list.path.is_some() {
+            self.search = context.text("home-experiments");
+        }
+        self.select(context.lesson_list, |row| matches!(row, Row::Experiment(_)));
+        self.top.set(self.selected(&self.rows(context)).map(|row| row.saturating_sub(1)));
+        UiCommand::Handled
     }
 
     fn show_path(&mut self, list: &LessonList, index: usize) -> UiCommand {
@@ -258,6 +274,9 @@ impl Screen for Home {
                 .map(UiCommand::Resume)
                 .ok_or_else(|| context.text("home-skip-nothing")),
             (Action::OpenLab, _) => list.find(podlab_scenario::catalog::LAB).map(UiCommand::Play),
+            (Action::ListExperiments, _) if !list.course().is_own() => {
+                Ok(self.show_experiments(context))
+            }
             (Action::Sandbox, _) => list.find("sandbox").map(UiCommand::Play),
             (Action::NewSandbox, _) => list.find("sandbox").map(UiCommand::Begin),
             (Action::SelectPath(index), _) => Ok(self.show_path(list, *index)),
@@ -287,7 +306,9 @@ impl Screen for Home {
         let rows = self.rows(context);
         // An exam's cluster would give its tasks away, and an empty one shows nothing.
         let lesson = match self.selected(&rows).map(|index| &rows[index]) {
-            Some(Row::Lesson(lesson)) if self.has_picked && !lesson.spec().manifests.is_empty() => {
+            Some(Row::Lesson(lesson) | Row::Experiment(lesson))
+                if self.has_picked && !lesson.spec().manifests.is_empty() =>
+            {
                 Some(Arc::clone(lesson))
             }
             _ => None,

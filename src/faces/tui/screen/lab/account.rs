@@ -4,8 +4,10 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::action::{Action, TimeCommand};
+use podlab_app::guidance::ending;
 use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::account::{self, OnEnter};
+use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::lab::{board, programme};
 use podlab_app::screen_name::ScreenName;
@@ -46,8 +48,7 @@ fn in_programme(
     active: &ActiveSession,
 ) -> Option<Vec<UiCommand>> {
     let programme = programme::shown(active)?;
-    let (count, chosen) =
-        (programme.items.len(), programme::chosen(active, programme).unwrap_or(0));
+    let (count, chosen) = (programme.items.len(), programme::chosen(active, programme));
 
     let entry = match *action {
         Action::Select(index) if index >= count => {
@@ -56,8 +57,12 @@ fn in_programme(
         Action::Select(index) => index,
         Action::Answer(index) if index < count => index,
         Action::Answer(_) => return Some(Vec::new()),
-        Action::Left => chosen.saturating_sub(1),
-        Action::Right => chosen + 1,
+        Action::Left => chosen.unwrap_or(count).saturating_sub(1),
+        Action::Right => chosen.map_or(0, |it| it + 1),
+        Action::EditExperiment => return Some(vec![UiCommand::Lab(LabCommand::Edit)]),
+        Action::OpenLesson => {
+            return Some(vec![UiCommand::open_next(ending::next_lesson(context)?, context.locale)]);
+        }
         _ => return None,
     };
     let has_begun = programme.items.get(entry).is_some_and(|item| item.has_begun());
@@ -145,11 +150,14 @@ impl Screen for AccountScreen {
                     None => UiCommand::Travel(Travel::Undo(None)),
                 }
             }
-            Action::RunAgain | Action::SaveRun if account::is_secret(&active.session) => {
+            Action::RunAgain | Action::SaveRun | Action::SaveReport
+                if account::is_secret(&active.session) =>
+            {
                 UiCommand::Handled
             }
             Action::RunAgain => UiCommand::Lab(LabCommand::RunAgain),
-            Action::SaveRun => UiCommand::Lab(LabCommand::Save),
+            Action::SaveRun => UiCommand::Lab(LabCommand::Save(Saved::Experiment)),
+            Action::SaveReport => UiCommand::Lab(LabCommand::Save(Saved::Report)),
             Action::OpenLesson => account::lesson(context, active)
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),
             Action::Why | Action::Describe | Action::Yaml => {

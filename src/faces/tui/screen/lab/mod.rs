@@ -6,3 +6,4 @@ mod paint;
 
 pub(crate) use account::AccountScreen;
 pub(crate) use list::FailureList;
+pub(crate) use paint::pieces;

@@ -82,8 +82,19 @@ struct Row {
     is_chosen: bool,
     /// The pane does not scroll past the result by itself.
     is_result: bool,
+    /// It tells the cause, and stays in sight.
+    is_cause: bool,
     /// Whether it is part of the account below an entry of a programme.
     is_in_entry: bool,
+}
+
+impl Row {
+    fn paint(self, place: Rect, buffer: &mut Buffer, hits: &mut HitAreas) {
+        text::put(buffer, place, 0, &self.line);
+        if let Some(target) = self.target {
+            hits.add(place, target);
+        }
+    }
 }
 
 pub(super) fn pane(
@@ -109,8 +120,16 @@ pub(super) fn pane(
     } else {
         0
     };
-    let body = Rect { y: inside.y + head, height: inside.height - head - below, ..inside };
-    let rows = setter.rows(&pane.blocks);
+    let mut body = Rect { y: inside.y + head, height: inside.height - head - below, ..inside };
+    let mut rows = setter.rows(&pane.blocks);
+    if rows.len() > body.height.into()
+        && rows.iter().filter(|row| row.is_cause).count() * 4 <= body.height.into()
+    {
+        for row in rows.extract_if(.., |row| row.is_cause) {
+            row.paint(Rect { height: 1, ..body }, buffer, hits);
+            body = Rect { y: body.y + 1, height: body.height - 1, ..body };
+        }
+    }
     let top = scroll.top(&rows, body.height.into());
     scroll::bar(
         buffer,
@@ -121,10 +140,7 @@ pub(super) fn pane(
     );
     hits.seen.must_read_on = top + usize::from(body.height) < rows.len();
     for (place, row) in body.rows().zip(rows.into_iter().skip(top)) {
-        text::put(buffer, place, 0, &row.line);
-        if let Some(target) = row.target {
-            hits.add(place, target);
-        }
+        row.paint(place, buffer, hits);
     }
 
     let rule = context.line(context.theme.pick("─", "-").repeat(setter.columns), Meaning::Frame);
@@ -241,7 +257,14 @@ impl Setter<'_> {
             };
             let is_indented = is_in_entry && !matches!(block, LabBlock::Row { .. });
             let lines = if is_indented { self.indented(block) } else { self.lines(block) };
-            rows.extend(lines.into_iter().map(|line| Row {
+            let cause_rows = match block {
+                LabBlock::Moment { index: Some(0), clock, sentences, .. } => {
+                    self.moment(clock, &sentences[..sentences.len().min(1)], false).len()
+                }
+                _ => 0,
+            };
+            rows.extend(lines.into_iter().enumerate().map(|(index, line)| Row {
+                is_cause: index < cause_rows,
                 line,
                 target: target.clone(),
                 is_chosen: is_chosen || is_in_entry,
@@ -265,20 +288,14 @@ impl Setter<'_> {
                 vec![self.list_row(*look, title, detail, *is_chosen)]
             }
             LabBlock::Moment { clock, sentences, is_chosen, .. } => {
-                let clock = text::fit(clock, text::width(clock).max(CLOCK_COLUMNS - 1), "");
-                let pointer = self.context.theme.pointer(*is_chosen);
-                let head = self.piece(
-                    clock + pointer,
-                    if *is_chosen { Meaning::Selected } else { Meaning::Accent },
-                );
-                self.hanging(head, &self.prose(sentences))
+                self.moment(clock, sentences, *is_chosen)
             }
             LabBlock::Paragraph { sentences } => {
-                self.hanging(self.piece("", Meaning::Text), &self.prose(sentences))
+                self.hanging(self.piece("", Meaning::Text), &pieces(self.context, sentences))
             }
             LabBlock::Remark { text } => {
                 let remark = Sentence::new(text.clone(), Meaning::Muted);
-                self.hanging(self.piece("", Meaning::Text), &self.prose(&[remark]))
+                self.hanging(self.piece("", Meaning::Text), &pieces(self.context, &[remark]))
             }
             LabBlock::Commands { lines } => {
                 let command = |line| {
@@ -310,6 +327,20 @@ impl Setter<'_> {
             }
             LabBlock::Bar { index, bar, is_chosen } => self.bar(*index, bar, *is_chosen),
         }
+    }
+
+    /// Each fact begins a line.
+    fn moment(&self, clock: &str, facts: &[Sentence], is_chosen: bool) -> Vec<Line<'static>> {
+        let clock = text::fit(clock, text::width(clock).max(CLOCK_COLUMNS - 1), "")
+            + self.context.theme.pointer(is_chosen);
+        let blank = self.piece(" ".repeat(text::width(&clock)), Meaning::Text);
+        let first = self.piece(clock, if is_chosen { Meaning::Selected } else { Meaning::Accent });
+
+        let heads = [first].into_iter().chain(std::iter::repeat(blank));
+        heads
+            .zip(facts.chunks(1))
+            .flat_map(|(head, fact)| self.hanging(head, &pieces(self.context, fact)))
+            .collect()
     }
 
     fn list_row(&self, look: RowLook, title: &str, detail: &str, is_chosen: bool) -> Line<'static> {
@@ -347,18 +378,6 @@ impl Setter<'_> {
         lines
     }
 
-    /// What stands between backticks is set off, without them.
-    fn prose(&self, sentences: &[Sentence]) -> Vec<Piece> {
-        let mut pieces = Vec::new();
-        for Sentence { text, meaning } in sentences {
-            let parts = text.split('`').zip([*meaning, Meaning::Key].into_iter().cycle());
-            pieces.extend(parts.map(|(part, meaning)| self.piece(part, meaning)));
-            pieces.push(self.piece(" ", Meaning::Text));
-        }
-        pieces.pop();
-        pieces
-    }
-
     fn hanging(&self, (head, style): Piece, pieces: &[Piece]) -> Vec<Line<'static>> {
         let indent = text::width(&head);
         let rows = line_wrap::wrap(pieces, self.columns.saturating_sub(indent).max(1));
@@ -372,4 +391,16 @@ impl Setter<'_> {
         });
         lines.collect()
     }
+}
+
+/// What stands between backticks is set off, without them.
+pub(crate) fn pieces(context: &ScreenContext<'_>, sentences: &[Sentence]) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    for Sentence { text, meaning } in sentences {
+        let parts = text.split('`').zip([*meaning, Meaning::Key].into_iter().cycle());
+        pieces.extend(parts.map(|(part, meaning)| (part.to_owned(), context.style(meaning))));
+        pieces.push((" ".to_owned(), context.style(Meaning::Text)));
+    }
+    pieces.pop();
+    pieces
 }

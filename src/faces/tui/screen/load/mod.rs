@@ -5,9 +5,11 @@
 //! |---|---|
 //! | `series` `pod_lines` | the requests, the costs and the Pods, as plain data |
 //! | `words` `chart` | the lines of text; the chart between them |
+//! | `lanes` | where the lab has a recording: the requests with all that has changed beside them |
 //! | `page` | the same as data for a web page |
 
 mod chart;
+mod lanes;
 mod page;
 
 use std::sync::atomic::{AtomicU16, Ordering};
@@ -50,6 +52,9 @@ const WIDE: u16 = 64;
 #[derive(Default)]
 pub struct LoadScreen {
     client: usize,
+    /// Until then the lanes are shown, if there are any.
+    has_chosen_client: bool,
+    lanes: lanes::LanesView,
     /// The second that is being read, on the clock of the cluster.
     second: Option<u64>,
     /// The width of the chart when it was last drawn, since a key moves by one of its columns.
@@ -184,9 +189,19 @@ impl Screen for LoadScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
         let loads = active.session.cluster().loads();
+        let has_lanes = podlab_app::lab::lanes::exist(context);
+        let shows_lanes = has_lanes && !self.has_chosen_client;
+        if shows_lanes && let Some(commands) = self.lanes.update(action, context) {
+            return commands;
+        }
         let Some(load) = loads.get(self.client).or(loads.last()) else { return Vec::new() };
 
         match action {
+            Action::Down if shows_lanes => (self.client, self.has_chosen_client) = (0, true),
+            Action::Up if has_lanes && self.client == 0 => self.has_chosen_client = false,
+            Action::Select(index) if has_lanes => {
+                (self.client, self.has_chosen_client) = (*index, *index < loads.len())
+            }
             Action::Why => return WhyScreen::open(Subject::Load(load.spec.name.clone())),
             Action::Left | Action::Right => self.read_beside(action, active, load),
             _ => match scroll::moved(self.client, action, loads.len(), 3) {
@@ -204,6 +219,12 @@ impl Screen for LoadScreen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
+        if !self.has_chosen_client
+            && let Some(lanes) = lanes::of(context, area)
+        {
+            return self.lanes.paint(context, &lanes, area, buffer, hits);
+        }
+
         let mut canvas = Canvas::new(context.theme, area, buffer);
         let loads = context.cluster().map_or(&[][..], |cluster| cluster.loads());
         let (Some(active), Some(load)) = (context.active, loads.get(self.client).or(loads.last()))
@@ -218,6 +239,12 @@ impl Screen for LoadScreen {
     }
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
+        if !self.has_chosen_client
+            && let Some(lanes) = lanes::of(context, context.body)
+        {
+            return View::Lanes { clients: page::tabs(context, None), lanes: Box::new(lanes) }
+                .into();
+        }
         View::Requests(Box::new(page::requests(self, context)?)).into()
     }
 }

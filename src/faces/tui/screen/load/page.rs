@@ -15,6 +15,23 @@ use crate::screen_context::ScreenContext;
 
 const COLUMNS: u16 = 90;
 
+/// One for the lanes, if there are any, and one for each client.
+pub(super) fn tabs(context: &ScreenContext<'_>, chosen: Option<usize>) -> Vec<Button> {
+    let loads = context.cluster().map_or(&[][..], |it| it.loads());
+    let tab = |index, label| {
+        Button::new(label, Command::Row { index, opens: false })
+            .main_if(index == chosen.unwrap_or(loads.len()))
+    };
+
+    let all = podlab_app::lab::lanes::exist(context)
+        .then(|| tab(loads.len(), context.text("experiment-whole-run")));
+    let clients = loads
+        .iter()
+        .enumerate()
+        .map(|(index, load)| tab(index, words::client(context, load, Ink::Plain).to_string()));
+    all.into_iter().chain(clients).collect()
+}
+
 /// `None` if no client sends any.
 pub(super) fn requests(screen: &LoadScreen, context: &ScreenContext<'_>) -> Option<Requests> {
     let active = context.active?;
@@ -24,10 +41,6 @@ pub(super) fn requests(screen: &LoadScreen, context: &ScreenContext<'_>) -> Opti
     let load = &loads[chosen];
     let axis = Axis::new(arrived_at, context.now(), COLUMNS);
 
-    let clients = loads.iter().enumerate().map(|(index, load)| {
-        let label = words::client(context, load, Ink::Plain).to_string();
-        Button::new(label, Command::Row { index, opens: false }).main_if(index == chosen)
-    });
     let columns = series::columns(load, context.now(), axis).into_iter().map(|second| {
         second.map(|second| Column {
             clock: minutes_and_seconds(SimDuration::from_secs(second.at - axis.first)),
@@ -55,7 +68,7 @@ pub(super) fn requests(screen: &LoadScreen, context: &ScreenContext<'_>) -> Opti
 
     let stats = load.since(arrived_at);
     Some(Requests {
-        clients: clients.collect(),
+        clients: tabs(context, Some(chosen)),
         standing: words::standing(context, load, stats),
         rate: load.spec.rate,
         columns: columns.collect(),

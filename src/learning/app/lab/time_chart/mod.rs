@@ -6,6 +6,8 @@ mod text;
 
 use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_lab::recording::{Period, Recording};
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use crate::locale::Locale;
 use crate::symbols::Meaning;
@@ -20,8 +22,10 @@ const NOTE_COLUMNS_MAX: usize = 20;
 const LENGTH_MIN: SimDuration = SimDuration::from_secs(3);
 const LASTING_MIN: SimDuration = SimDuration::from_secs(20);
 
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct TimeChart {
     /// What it shows. A quiet end is left out.
+    #[serde(skip)]
     pub period: Period,
     /// Every place and width is counted in cells, of which a lane has this many.
     pub cells: usize,
@@ -31,9 +35,16 @@ pub struct TimeChart {
     pub ticks: Vec<Label>,
     /// Where a long wait is drawn shorter.
     pub folds: Vec<usize>,
+    /// The last instant of each cell.
+    #[serde(skip)]
+    pub instants: Vec<SimTime>,
+    #[serde(skip)]
     name_columns: usize,
 }
 
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "Lane")]
 pub struct Row {
     pub name: String,
     /// Only of a Pod that has run on one node.
@@ -45,7 +56,8 @@ pub struct Row {
     pub note: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[schemars(rename = "LanePiece")]
 pub struct Piece {
     pub cells: usize,
     pub look: Look,
@@ -53,13 +65,17 @@ pub struct Piece {
     pub label: String,
 }
 
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[schemars(rename = "AxisLabel")]
 pub struct Label {
     pub cell: usize,
     pub text: String,
 }
 
 /// Where two fall into one cell, the later of these is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+#[schemars(rename = "LaneLook")]
 pub enum Look {
     Empty,
     /// Neither good nor bad, like the use of a quota.
@@ -92,9 +108,25 @@ impl TimeChart {
     /// `None` if no lane has changed.
     #[must_use]
     pub fn new(locale: &Locale, recording: &Recording, frame: &Frame<'_>) -> Option<Self> {
+        Self::reaching(&[], locale, recording, frame)
+    }
+
+    /// While the run goes on, its quiet parts are drawn too.
+    #[must_use]
+    pub fn growing(locale: &Locale, recording: &Recording, frame: &Frame<'_>) -> Option<Self> {
+        Self::reaching(&[frame.period.from, frame.period.to], locale, recording, frame)
+    }
+
+    fn reaching(
+        instants: &[SimTime],
+        locale: &Locale,
+        recording: &Recording,
+        frame: &Frame<'_>,
+    ) -> Option<Self> {
         let drafts = rows::choose(locale, recording, frame.period);
         let mut changes =
             SortedSet::from_iter(drafts.iter().flat_map(|it| it.changes(recording, frame.period)));
+        changes.extend(instants.iter().copied());
         if changes.is_empty() {
             return None;
         }
@@ -124,8 +156,44 @@ impl TimeChart {
             rows: drafts.into_iter().map(|it: Draft| it.drawn(locale, recording, &scale)).collect(),
             ticks: scale.ticks(frame.zero),
             folds: scale.folds(),
+            instants: (0..cells).map(|cell| scale.end_of(cell)).collect(),
             name_columns,
         })
+    }
+
+    /// The first cell, and those in which some lane changes.
+    #[must_use]
+    pub fn changes(&self) -> SortedSet<usize> {
+        let mut cells = SortedSet::new();
+        for row in &self.rows {
+            let mut cell = 0;
+            for piece in &row.pieces {
+                cells.insert(cell);
+                cell += piece.cells;
+            }
+        }
+        cells
+    }
+
+    /// A piece of each look that these charts use, labelled with its meaning.
+    #[must_use]
+    pub fn keys(charts: &[&Self], locale: &Locale) -> Vec<Piece> {
+        let pieces = charts.iter().flat_map(|chart| &chart.rows).flat_map(|row| &row.pieces);
+        let mut keys = Vec::new();
+        for look in SortedSet::from_iter(pieces.map(|piece| piece.look)) {
+            let id = match look {
+                Look::Empty | Look::Steady => continue,
+                Look::Served => "lane-key-served",
+                Look::Ready => "lane-key-ready",
+                Look::Stopping => "lane-key-stopping",
+                Look::Waiting => "lane-key-waiting",
+                Look::Full => "lane-full",
+                Look::SomeLost => "lane-key-some-lost",
+                Look::Failed => "lane-key-failed",
+            };
+            keys.push(Piece { cells: 1, look, label: locale.text(id) });
+        }
+        keys
     }
 }
 

@@ -92,7 +92,7 @@ pub(super) fn choose(locale: &Locale, recording: &Recording, period: Period) -> 
 /// Rows follow the way of a request.
 fn place(subject: &Subject) -> u8 {
     match subject {
-        Subject::Timeline | Subject::Client(_) => 0,
+        Subject::Timeline | Subject::Client(_) | Subject::Latency(_) => 0,
         Subject::Service(_) => 1,
         Subject::Workload(_) | Subject::Pod(_) => 2,
         Subject::Claim(_) | Subject::Quota(_) => 3,
@@ -204,6 +204,9 @@ fn piece_of(locale: &Locale, state: &State) -> Piece {
             };
             (look, format!("{}/{}", replicas.ready, replicas.wanted))
         }
+        State::Latency { millis, is_slow } => {
+            (if *is_slow { Look::Waiting } else { Look::Steady }, format!("{millis}ms"))
+        }
         State::FailedJob => (Look::Failed, "Failed".to_owned()),
         State::Pod(pod) => (look_of_pod(pod.phase), status(locale, pod)),
         State::Claim { is_full: true, .. } => (Look::Failed, text("lane-full")),
@@ -270,6 +273,7 @@ fn note(locale: &Locale, recording: &Recording, id: LaneId, period: Period) -> O
             Some(locale.sentence("lab-all-lost", &[("lost", &count(lost))]))
         }
         (Subject::Pod(_), _) => note_of_pod(locale, recording, id, period),
+        (Subject::Latency(_), _) => Some(locale.text("lane-latency")),
         (Subject::Service(_), _) => Some(locale.text("lane-endpoints")),
         (Subject::Claim(_), _) => timed("lane-full-for", Ailment::Full),
         (Subject::Leader(_), _) => timed("lane-none-for", Ailment::NoLeader),

@@ -51,7 +51,7 @@ impl Scale {
         let lead = first.since(period.from).as_micros() / scale.pace();
         let rest =
             period.to.since(first).saturating_sub(fold.map_or(SimDuration::ZERO, Period::length));
-        let rest_cells = (cells - fold.map_or(0, |_| FOLD_CELLS)) as u64 - lead;
+        let rest_cells = ((cells - fold.map_or(0, |_| FOLD_CELLS)) as u64).saturating_sub(lead);
         scale.period.from = first.saturating_sub(rest * lead / rest_cells.max(1));
         Some(scale)
     }
@@ -80,6 +80,16 @@ impl Scale {
         });
         let cell = (passed.length().as_micros() - folded) / self.pace() + in_fold;
         cell.min(self.cells as u64) as usize
+    }
+
+    /// The last instant of a cell, to a millisecond.
+    pub(super) fn end_of(&self, cell: usize) -> SimTime {
+        let Period { mut from, mut to } = self.period;
+        while to.since(from).as_millis() > 0 {
+            let middle = from + to.since(from) / 2;
+            if self.cell(middle) <= cell { from = middle } else { to = middle }
+        }
+        from
     }
 
     pub(super) fn folds(&self) -> Vec<usize> {

@@ -1,7 +1,5 @@
 //! A chart as lines of text, which can be read without colour and in ASCII.
 
-use podlab_engine::SortedSet;
-
 use super::{Label, Look, NOTE_COLUMNS_MAX, Piece, Row, TimeChart};
 use crate::lab::report::Sentence;
 use crate::locale::Locale;
@@ -12,10 +10,16 @@ use crate::text::{cut, fit, pod_name, width};
 pub(super) const GAPS: usize = 6;
 
 impl TimeChart {
+    /// Where the lanes begin in a line.
+    #[must_use]
+    pub fn first_column(&self) -> usize {
+        self.name_columns + 4
+    }
+
     /// Each line in parts of one colour.
     #[must_use]
     pub fn lines(&self, symbols: Symbols) -> Vec<Vec<Sentence>> {
-        let margin = " ".repeat(self.name_columns + 4);
+        let margin = " ".repeat(self.first_column());
         let mut lines =
             vec![vec![Sentence::new(margin.clone() + &marks(&self.marks), Meaning::Accent)]];
         lines.extend(self.rows.iter().map(|row| self.line(row, symbols)));
@@ -26,21 +30,10 @@ impl TimeChart {
     /// Explains the signs that these charts use.
     #[must_use]
     pub fn legend(charts: &[&Self], locale: &Locale, symbols: Symbols) -> Vec<Sentence> {
-        let pieces = charts.iter().flat_map(|chart| &chart.rows).flat_map(|row| &row.pieces);
         let mut parts = Vec::new();
-        for look in SortedSet::from_iter(pieces.map(|piece| piece.look)) {
-            let id = match look {
-                Look::Empty | Look::Steady => continue,
-                Look::Served => "lane-key-served",
-                Look::Ready => "lane-key-ready",
-                Look::Stopping => "lane-key-stopping",
-                Look::Waiting => "lane-key-waiting",
-                Look::Full => "lane-full",
-                Look::SomeLost => "lane-key-some-lost",
-                Look::Failed => "lane-key-failed",
-            };
+        for Piece { look, label, .. } in Self::keys(charts, locale) {
             parts.push(Sentence::new(format!("  {}", sign(look, symbols)), look.meaning()));
-            parts.push(Sentence::new(format!(" {}", locale.text(id)), Meaning::Muted));
+            parts.push(Sentence::new(format!(" {label}"), Meaning::Muted));
         }
         parts
     }

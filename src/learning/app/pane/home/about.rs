@@ -1,6 +1,8 @@
 //! What home says about the selected row, and what enter does there.
 
-use podlab_scenario::Scenario;
+use podlab_scenario::experiment::is_stepless;
+use podlab_scenario::format::ScenarioSpec;
+use podlab_scenario::{Scenario, failure};
 
 use super::rows::{self, Row, heading_title};
 use crate::context::Context;
@@ -47,6 +49,11 @@ impl About {
                 about.button = context.text("home-unfold");
                 context.text("home-extras-about")
             }
+            Row::Experiments { is_open } => {
+                about.button = context.text(if *is_open { "home-fold" } else { "home-unfold" });
+                context.text("home-experiments-about")
+            }
+            Row::Experiment(experiment) => failures(context, experiment),
             Row::Practice { is_open } => {
                 about.button = context.text(if *is_open { "home-fold" } else { "home-unfold" });
                 context.text("home-practice-about")
@@ -112,6 +119,17 @@ impl About {
         }
 
         (about.button, about.remark) = match (list.unfinished(name), course::mark(list, name)) {
+            (kept, mark) if is_stepless(lesson) => {
+                let button = if kept.is_some() { "home-go-on" } else { "home-start" };
+                (
+                    context.text(button),
+                    context.text(if mark >= Mark::Solved {
+                        "home-watched"
+                    } else {
+                        "home-to-watch"
+                    }),
+                )
+            }
             (Some(kept), _) => {
                 let values = [("step", steps.min(kept.step + 1).into()), ("steps", steps.into())];
                 (locale.with("home-go-on-at", &values), context.text("home-or-start-over"))
@@ -130,6 +148,16 @@ impl About {
         };
         about
     }
+}
+
+/// The titles of the failures in its timeline.
+pub(super) fn failures(context: &Context<'_>, experiment: &Scenario) -> String {
+    let names = ScenarioSpec::of(experiment).timeline.iter().flat_map(|entry| &entry.failure);
+    let mut titles = Vec::from_iter(
+        names.flat_map(|name| failure::find(experiment, name)).map(|it| context.read(&it.title)),
+    );
+    titles.dedup();
+    titles.join(context.symbols.pick(" · ", " - "))
 }
 
 pub fn results(context: &Context<'_>, row: &Row<'_>) -> Option<String> {

@@ -27,6 +27,7 @@ pub struct Catalogue {
     /// The best matches, while something is searched for.
     found: Option<Vec<Entry>>,
     review: Review,
+    experiments: Vec<Entry>,
     practice: Vec<Entry>,
 }
 
@@ -102,6 +103,7 @@ impl Catalogue {
             chapters: groups.iter().map(|group| Chapter::of(context, group, next)).collect(),
             found: (!search.is_empty()).then(|| entries(search::found(context, search))),
             review: Review::of(context),
+            experiments: entries(rows::experiments(list)),
             practice: entries(rows::practice(list)),
         }
     }
@@ -161,6 +163,9 @@ fn entry(context: &Context<'_>, row: &Row<'_>) -> Option<Entry> {
             let spec = lesson.spec();
             let minutes = context.locale.with("home-minutes", &[("minutes", spec.minutes.into())]);
             (context.read(&spec.summary).to_owned(), minutes, course::mark(list, &name))
+        }
+        Row::Experiment(it) => {
+            (about::failures(context, it), String::new(), course::mark(list, &name))
         }
         _ => {
             let about = about::About::of(context, row);

@@ -28,7 +28,11 @@ impl OtherEntries {
         let lab = (podlab_scenario::catalog::LAB.to_owned(), context.text("lab-home"));
         Self {
             first: unfinished.into_iter().chain(review).chain([lab]).collect(),
-            practice: rows::practice(list).into_iter().filter_map(entry).collect(),
+            practice: rows::practice(list)
+                .into_iter()
+                .chain(rows::experiments(list))
+                .filter_map(entry)
+                .collect(),
         }
     }
 }

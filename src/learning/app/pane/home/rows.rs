@@ -1,6 +1,6 @@
 //! The rows of home: the lessons below their headings, the incidents and the exams.
 
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use podlab_scenario::Scenario;
 use podlab_scenario::assessment::Score;
@@ -15,6 +15,9 @@ use crate::state::course::{self, Group, Heading};
 use crate::state::incidents;
 use crate::state::lesson_list::{LessonList, LessonListExt};
 
+static EXPERIMENTS: LazyLock<Vec<Arc<Scenario>>> =
+    LazyLock::new(|| podlab_scenario::catalog::experiments().expect("a test loads them"));
+
 pub enum Row<'l> {
     /// The name of an unfinished exam or file that was played last.
     Continue(&'l str),
@@ -26,6 +29,10 @@ pub enum Row<'l> {
     Lesson(&'l Arc<Scenario>),
     /// So many extras of the open chapter are folded away.
     Extras(usize),
+    Experiments {
+        is_open: bool,
+    },
+    Experiment(&'l Arc<Scenario>),
     /// The heading of the rest.
     Practice {
         is_open: bool,
@@ -48,6 +55,7 @@ pub enum Unfolded {
         number: usize,
         with_extras: bool,
     },
+    Experiments,
     Practice,
 }
 
@@ -92,11 +100,24 @@ pub fn rows(list: &LessonList, unfolded: Unfolded) -> Vec<Row<'_>> {
     }
 
     if list.path.is_none() && !list.course().is_own() {
+        let is_open = unfolded == Unfolded::Experiments;
+        rows.push(Row::Experiments { is_open });
+        if is_open {
+            rows.extend(experiments(list));
+        }
+
         let is_open = unfolded == Unfolded::Practice;
         rows.push(Row::Practice { is_open });
         rows.extend(practice(list).into_iter().filter(|_| is_open));
     }
     rows
+}
+
+pub(crate) fn experiments(list: &LessonList) -> Vec<Row<'_>> {
+    if list.course().is_own() {
+        return Vec::new();
+    }
+    EXPERIMENTS.iter().filter(|it| list.get(it.name()).is_none()).map(Row::Experiment).collect()
 }
 
 pub(crate) fn practice(list: &LessonList) -> Vec<Row<'_>> {
@@ -140,9 +161,11 @@ pub fn results<'l>(list: &'l LessonList, row: &Row<'_>) -> Vec<(&'l str, &'l Exa
 /// The name of the scenario that a row opens.
 pub fn scenario_name(list: &LessonList, row: &Row<'_>) -> Option<String> {
     Some(match row {
-        Row::Group { .. } | Row::Extras(_) | Row::Practice { .. } => return None,
+        Row::Group { .. } | Row::Extras(_) | Row::Experiments { .. } | Row::Practice { .. } => {
+            return None;
+        }
         Row::Continue(name) => (*name).to_owned(),
-        Row::Lesson(scenario) => scenario.name().to_owned(),
+        Row::Lesson(scenario) | Row::Experiment(scenario) => scenario.name().to_owned(),
         Row::Exam(path) => list.next_draw(|seed| draw::exam_name(path, seed)),
         Row::FullExam(path) => list.next_draw(|seed| draw::full_exam_name(path, seed)),
         Row::Drill(competency, _) => list.next_draw(|seed| draw::drill_name(competency, seed)),
@@ -170,12 +193,16 @@ pub fn row_title(context: &Context<'_>, row: &Row<'_>) -> String {
             let title = context
                 .lesson_list
                 .get(name)
+                .or_else(|| EXPERIMENTS.iter().find(|it| it.name() == *name))
                 .map_or(*name, |lesson| context.read(&lesson.spec().title));
             context.sentence("home-continue", &[("title", title)])
         }
         Row::Group { group, .. } => heading_title(context, group.heading),
-        Row::Lesson(scenario) => context.read(&scenario.spec().title).to_owned(),
+        Row::Lesson(scenario) | Row::Experiment(scenario) => {
+            context.read(&scenario.spec().title).to_owned()
+        }
         Row::Extras(count) => context.locale.with("home-extras", &[("count", (*count).into())]),
+        Row::Experiments { .. } => context.text("home-experiments"),
         Row::Practice { .. } => context.text("track-practice"),
         Row::Exam(path) => context.sentence("home-exam", &[("name", path.title.get(language))]),
         Row::FullExam(path) => {

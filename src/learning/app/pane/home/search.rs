@@ -26,9 +26,15 @@ pub fn found<'l>(context: &Context<'l>, search: &str) -> Vec<Row<'l>> {
     }
 
     let mut found = Vec::new();
-    for row in list.scenarios.iter().map(Row::Lesson).chain(practice) {
+    for row in list.scenarios.iter().map(Row::Lesson).chain(rows::experiments(list)).chain(practice)
+    {
         let fields = match row {
             Row::Lesson(lesson) => fields(context, lesson).to_vec(),
+            Row::Experiment(it) => {
+                let [_, title, ..] = fields(context, it);
+                let kind = format!("experiments chaos {}", context.text("home-experiments"));
+                vec![kind, String::new(), title, super::about::failures(context, it).to_lowercase()]
+            }
             _ => vec![String::new(), row_title(context, &row).to_lowercase()],
         };
         let score: Option<u32> = search.split_whitespace().map(|word| score(&fields, word)).sum();

@@ -113,6 +113,15 @@ pub(super) fn tally_card(look: &Look<'_>, row: &str, lane: usize, tally: Tally) 
 fn quota_card(look: &Look<'_>, quota: &Quota, is_overview: bool) -> Card {
     let name = Ink::Muted.say(quota.id.kind.name()).and(Ink::Strong.say(&*quota.id.name));
     let mut card = Card::note(quota.id.path(), name).about(&quota.id);
+    if is_overview
+        && let [only] = &quota.meters[..]
+        && !quota::is_exhausted(only)
+    {
+        // A bar would lie across the nodes, and look like theirs.
+        card.name = card.name.and(Ink::Muted.say(&only.resource)).and(quota::figure(look, only));
+        return card;
+    }
+
     for meter in &quota.meters {
         let is_exhausted = quota::is_exhausted(meter);
         card.lines.push(Line {

@@ -165,7 +165,7 @@ fn head(picture: &Picture, look: &Look<'_>, lane: &Lane) -> Card {
     }
     let has_zones = picture.show.zones && picture.lanes.iter().any(|it| it.zone != lane.zone);
     if let Some(zone) = lane.zone.as_ref().filter(|_| has_zones) {
-        card.say(Ink::Muted.say(zone));
+        card.say(Ink::Muted.say(lanes::zone_name(look, zone)));
     }
     if picture.show.meters {
         card.lines.extend(meters(picture, look, lane));

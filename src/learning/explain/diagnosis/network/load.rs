@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_cluster::trace::{Source, Target};
+use podlab_cluster::trace::{Source, Target, visitor};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::kernel::bandwidth::Throttling;
 use podlab_model::core::Service;
@@ -59,7 +59,9 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, name: &Arc<str>) -> Verdi
         LoadSource::Pod(namespace, pod) => Source::Pod(Arc::clone(namespace), Arc::clone(pod)),
         LoadSource::Outside => Source::Outside,
     };
-    let Some(client) = cluster.prober(&source) else { return no_sender(cluster, &source) };
+    let Some(client) = visitor(cluster, spec).or_else(|| cluster.prober(&source)) else {
+        return no_sender(cluster, &source);
+    };
 
     let recent = load.since(cluster.now().saturating_sub(WINDOW + spec.timeout));
     let failed_ago = load.last_failure().map(|(at, _)| cluster.now().since(at));
@@ -145,6 +147,7 @@ fn judge_losses(walk: &Walk<'_>, load: &Load, recent: LoadStats, walked: Walked)
 fn sporadic(walk: &Walk<'_>, load: &Load, outcome: Outcome) -> Option<Box<Failure>> {
     let host = &load.spec.host;
     if !matches!(outcome, Outcome::NoName | Outcome::TimedOut)
+        || podlab_cluster::entrance_of(walk.cluster, &load.spec).is_some()
         || host.parse::<std::net::IpAddr>().is_ok()
     {
         return None;

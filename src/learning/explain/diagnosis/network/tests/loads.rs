@@ -69,7 +69,7 @@ fn a_rollout_loses_requests() {
         .after("kubectl rollout restart deploy shop; kubectl rollout status deploy shop");
     assert_snapshot!(lab.why("load/customers"), @r#"
     Unwell
-    load/customers: The client "customers" has lost 5 of its last 100 requests for http://shop: connection refused.
+    load/customers: The client "customers" has lost 8 of its last 95 requests for http://shop: connection refused.
     service/shop: Requests were lost while pod/shop-6c99c686c8-v8c62 left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     root: deployment/shop .spec.template.spec.containers[0].lifecycle.preStop = absent
     remedy: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
@@ -78,7 +78,7 @@ fn a_rollout_loses_requests() {
     assert_snapshot!(lab.after("sleep 10").why("load/customers"), @"
     Healthy
     load/customers: The client customers has sent 201 requests for http://shop in the last 10s, and lost none.
-    note: It has lost 5 of its requests in total, the last one 12s ago.
+    note: It has lost 13 of its requests in total, the last one 11s ago.
     note: Requests were lost while pod/shop-6c99c686c8-v8c62 left service/shop. For a moment the nodes' rules still send requests to a Pod that no longer takes them.
     note: Give deployment/shop a preStop hook that sleeps for a few seconds, so that its Pods keep answering until no node sends them requests.
     note: Give deployment/shop a readiness probe, so that a new Pod gets requests only when it can answer them.
@@ -147,7 +147,7 @@ fn a_drain_that_takes_the_only_pod_is_put_down_to_the_number_of_replicas() {
     assert_snapshot!(lab.why("load/customers"), @"
     Healthy
     load/customers: The requests of the client customers for http://shop get through again.
-    note: It has lost 8 of its requests in total, the last one 5s ago.
+    note: It has lost 10 of its requests in total, the last one 3s ago.
     note: deployment/shop has one replica, so nothing served the requests between the end of pod/shop-6c99c686c8-4ngzk and the start of its successor.
     note: Run two replicas of deployment/shop on different nodes, and add a PodDisruptionBudget that keeps one of them.
     ");

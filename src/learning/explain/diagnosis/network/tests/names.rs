@@ -43,7 +43,7 @@ fn a_deployment_without_its_service_is_no_wrong_namespace() {
     http://web.shop: web.shop does not resolve: there is no Service web in the namespace shop.
     remedy: Create service/web for the Deployment of that name.
       $ kubectl expose deployment/web -n shop --port=80
-      cured after 1s
+      cured after 2s
     ");
 }
 
@@ -58,7 +58,7 @@ fn the_service_of_a_name_was_deleted() {
     root: the deletion of service/db
     remedy: Create service/db for the Deployment of that name.
       $ kubectl expose deployment/db --port=8080
-      cured after 1s
+      cured after 2s
     ");
 }
 

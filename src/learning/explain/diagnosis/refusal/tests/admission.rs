@@ -64,7 +64,7 @@ fn a_quota_on_cpu_needs_requests() {
       cured after 3s
     remedy: Give the namespace a LimitRange with defaults.
       $ echo '{apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, default: {cpu: 100m, memory: 128Mi}}]}}' | kubectl create -f -
-      cured after 3s
+      cured after 4s
     "#);
 }
 

@@ -1,0 +1,24 @@
+//! The current folder, as the place to which the app saves new files.
+
+use std::fs::{self, File};
+use std::io::Write;
+
+use podlab_tui::app::computer::StartFolder;
+
+pub(super) struct CurrentFolder;
+
+impl StartFolder for CurrentFolder {
+    fn name(&self) -> String {
+        // If it has been deleted, the attempt to write says so.
+        std::env::current_dir().map_or(".".to_owned(), |path| path.display().to_string())
+    }
+
+    fn has(&self, file: &str) -> bool {
+        fs::symlink_metadata(file).is_ok()
+    }
+
+    fn create(&self, file: &str, content: &[u8]) -> Result<(), String> {
+        let written = File::create_new(file).and_then(|mut it| it.write_all(content));
+        written.map_err(|error| format!("{file}: {error}"))
+    }
+}

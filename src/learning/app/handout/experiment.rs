@@ -1,0 +1,35 @@
+//! The timeline of an experiment: with room for a prediction, or for the teacher with its report.
+
+use podlab_lab::Programme;
+use podlab_scenario::Run;
+use podlab_scenario::schedule::Deed;
+
+use super::Audience;
+use super::html::escaped;
+use super::writer::Writer;
+use crate::lab::{report_file, results};
+
+const LINES_FOR_PREDICTION: usize = 3;
+
+/// `start` is at the learner's arrival.
+pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
+    let locale = writer.context.locale;
+    if writer.audience == Audience::Teacher {
+        let played = Programme::finished(start.clone());
+        return report_file::of_experiment(locale, &played, start.cluster(), &[]).into_fragment();
+    }
+
+    let programme = Programme::of(start.lesson(), start.cluster());
+    let boxes = programme.items.iter().map(|item| {
+        let target =
+            if let Deed::Break(wanted) = &item.cue.deed { wanted.target.as_deref() } else { None };
+        format!(
+            "<div class=\"box\"><h3>{}</h3><p>{} {}</p>{}</div>\n",
+            results::clock(item),
+            escaped(&results::title(locale, &programme, item)),
+            String::from_iter(target.map(|it| format!("<code>{}</code>", escaped(it)))),
+            writer.room("handout-prediction", LINES_FOR_PREDICTION),
+        )
+    });
+    boxes.collect()
+}

@@ -1,0 +1,103 @@
+//! The file of the open experiment, while the learner edits it. It lies in the simulated home folder, so
+//! any editor there can change it, and the attempt keeps it.
+
+use std::sync::Arc;
+
+use podlab_cluster::workstation::HOME;
+use podlab_lab::Programme;
+use podlab_scenario::experiment::{is_stepless, text_to_edit};
+use podlab_scenario::lint::{Severity, lint};
+use podlab_scenario::load;
+use podlab_session::{Input, Session};
+
+use super::pane::LabBlock;
+use crate::context::Context;
+use crate::locale::Locale;
+use crate::symbols::Meaning;
+
+pub const FILE: &str = "experiment.yaml";
+
+#[derive(Default)]
+pub struct Draft {
+    /// The text with which the editor was opened, until that is closed.
+    pub opened_with: Option<String>,
+    pub mistake: Option<Mistake>,
+    /// The latest earlier run that has come to its end.
+    pub last_run: Option<Arc<Programme>>,
+}
+
+pub struct Mistake {
+    /// From 1.
+    pub line: Option<usize>,
+    pub message: String,
+    hint: Option<String>,
+}
+
+/// A class plays the teacher's text, and an author has an editor of their own.
+#[must_use]
+pub fn is_editable(context: &Context<'_>) -> bool {
+    context.class.is_none()
+        && context
+            .active
+            .is_some_and(|it| is_stepless(it.session.scenario()) && !it.view.is_only_lesson)
+}
+
+/// What the learner has written, or else what is being played.
+#[must_use]
+pub fn text(session: &Session) -> String {
+    match session.cluster().workstation().read_file(&format!("{HOME}/{FILE}")) {
+        Some(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
+        None => text_to_edit(session.scenario()),
+    }
+}
+
+pub fn write(session: &mut Session, text: String) {
+    session.submit(Input::WriteFile { name: FILE.to_owned(), bytes: text.into_bytes() });
+}
+
+/// A new session that plays the file.
+///
+/// # Errors
+/// The first mistake in it.
+pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
+    let text = text(old);
+    let scenario = load(FILE, &text).map_err(|it| Mistake {
+        line: Some(it.line),
+        message: it.message,
+        hint: it.hint,
+    })?;
+    if !is_stepless(&scenario) {
+        return Err(Mistake { line: None, message: locale.text("draft-is-lesson"), hint: None });
+    }
+    if let Some(it) = lint(&scenario).into_iter().find(|it| it.severity == Severity::Error) {
+        return Err(Mistake { line: Some(it.line), message: it.message, hint: it.hint });
+    }
+
+    let mut new = Session::open(Arc::new(scenario), old.cluster().seed().0).map_err(|error| {
+        // The refusal of an object has its place only in its text.
+        let message = error.to_string();
+        let line =
+            message.split_once(FILE).and_then(|(_, rest)| rest.split(':').nth(1)?.parse().ok());
+        Mistake { line, message, hint: None }
+    })?;
+    new.pace_mut().set_speed(old.pace().speed());
+    write(&mut new, text);
+    Ok(new)
+}
+
+impl Mistake {
+    pub(super) fn blocks(&self, context: &Context<'_>, session: &Session) -> Vec<LabBlock> {
+        let mut blocks = vec![LabBlock::say(self.message.clone(), Meaning::Bad)];
+        blocks.extend(self.hint.clone().map(|text| LabBlock::Remark { text }));
+        if let Some(line) = self.line
+            && let Some(written) = text(session).lines().nth(line.saturating_sub(1))
+        {
+            let place = context
+                .locale
+                .with("draft-line", &[("line", line.into()), ("text", written.trim().into())]);
+            blocks.insert(0, LabBlock::say(place, Meaning::Text));
+        }
+        blocks.push(LabBlock::say(context.text("draft-kept"), Meaning::Text));
+        blocks
+    }
+}

@@ -1,0 +1,115 @@
+//! What the view Requests shows of a recording: all its lanes, and at the end of a timeline its table.
+
+use podlab_lab::recording::{Period, Recording};
+use podlab_lab::{Account, Programme};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::report::Sentence;
+use super::sections::Section;
+use super::table::Table;
+use super::time_chart::{Frame, Mark, Piece, TimeChart};
+use super::variants::{SetUp, table_of_totals};
+use super::{account, closing, results};
+use crate::context::Context;
+use crate::state::preferences::Keyboard;
+use crate::symbols::Meaning;
+
+/// From top to bottom.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
+pub struct Lanes {
+    pub headline: Vec<Sentence>,
+    /// The run before the last edit, beside this one.
+    pub comparison: Option<Table>,
+    pub chart: Option<TimeChart>,
+    /// The cell of the instant that is looked at.
+    pub cursor: Option<usize>,
+    pub keys: Vec<Piece>,
+    pub table: Option<Table>,
+    pub ending: Vec<Sentence>,
+}
+
+enum Source<'a> {
+    Timeline(&'a Programme),
+    Failure(&'a Account, &'a Recording),
+}
+
+/// A script has been written for the screens that it knows.
+fn source<'a>(context: &Context<'a>) -> Option<Source<'a>> {
+    let active = context.active.filter(|it| {
+        !account::is_secret(&it.session) && context.preferences().keyboard != Keyboard::Script
+    })?;
+    let lab = &active.view.lab;
+    if let Some(programme) = lab.timeline().filter(|_| !lab.shows_own_failure) {
+        return Some(Source::Timeline(programme));
+    }
+
+    let watch = &lab
+        .follower
+        .trouble()
+        .filter(|it| it.is_learners && active.session.lesson().is_sandbox())?
+        .watch;
+    Some(Source::Failure(watch.account()?, watch.recording()?))
+}
+
+#[must_use]
+pub fn exist(context: &Context<'_>) -> bool {
+    source(context).is_some()
+}
+
+impl Lanes {
+    #[must_use]
+    pub fn of(context: &Context<'_>, columns: usize) -> Option<Self> {
+        let mut lanes = match source(context)? {
+            Source::Timeline(programme) => Self::of_timeline(context, programme, columns),
+            Source::Failure(account, recording) => {
+                let zero = account.began_at;
+                let marks = &[Mark { at: zero, text: "1".to_owned() }];
+                let frame = Frame {
+                    period: Period { from: zero, ..recording.period() },
+                    zero,
+                    marks,
+                    columns,
+                };
+                let chart =
+                    if account.ending().is_some() { TimeChart::new } else { TimeChart::growing };
+                Self { chart: chart(context.locale, recording, &frame), ..Self::default() }
+            }
+        };
+
+        if let Some(chart) = &lanes.chart {
+            let viewed = context.session().filter(|it| it.is_in_the_past());
+            lanes.cursor =
+                viewed.and_then(|it| chart.instants.iter().position(|at| *at >= it.now()));
+            lanes.keys = TimeChart::keys(&[chart], context.locale);
+        } else {
+            lanes.headline.push(Sentence::new(context.text("lanes-unchanged"), Meaning::Muted));
+        }
+        Some(lanes)
+    }
+
+    fn of_timeline(context: &Context<'_>, programme: &Programme, columns: usize) -> Self {
+        let locale = context.locale;
+        let chart = Section::whole(programme).chart(locale, programme, columns);
+        if !programme.is_over() {
+            return Self { chart, ..Self::default() };
+        }
+
+        let before = context.active.and_then(|it| it.view.lab.draft.last_run.as_deref());
+        let comparison = before.map(|before| {
+            let set_up = |id, run| SetUp { name: context.text(id), runs: vec![run] };
+            table_of_totals(
+                locale,
+                &[set_up("lanes-last-run", before), set_up("lanes-this-run", programme)],
+            )
+        });
+        Self {
+            headline: results::headline(locale, programme),
+            comparison,
+            chart,
+            table: closing::table(programme, locale),
+            ending: results::ending(locale, programme),
+            ..Self::default()
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! What can be saved of an experiment, or of a failure in the lab: a file that runs it, or its report.
+
+use podlab_lab::{Fact, LabError, variant};
+use podlab_session::past::Past;
+
+use super::chart::Chart;
+use super::{draft, programme, report_file};
+use crate::locale::Locale;
+use crate::state::active_session::ActiveSession;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Saved {
+    Experiment,
+    Report,
+}
+
+impl Saved {
+    /// The names to try in turn. `None` if nothing has happened that could be saved.
+    pub fn names(self, active: &ActiveSession) -> Option<impl Iterator<Item = String>> {
+        let stem = match programme::shown(active) {
+            Some(programme) => programme.scenario.name(),
+            None => &active.view.lab.follower.runs().last_plan()?.failure.name,
+        };
+        // The name comes from a file, and must not lead into another folder.
+        let stem = stem.replace(|it: char| !it.is_alphanumeric(), "-");
+        let extension = if self == Self::Report { "html" } else { "yaml" };
+        Some((1..10_000).map(move |number| format!("{stem}-{number}.{extension}")))
+    }
+
+    /// `None` for a report of something that has not ended.
+    ///
+    /// # Errors
+    /// When the scenario cannot be written as an experiment.
+    pub fn text(
+        self,
+        active: &ActiveSession,
+        file: &str,
+        locale: &Locale,
+    ) -> Result<Option<String>, LabError> {
+        let (session, runs) = (&active.session, active.view.lab.follower.runs());
+        match self {
+            Self::Report => Ok(report(active, locale)),
+            Self::Experiment if programme::shown(active).is_some() => {
+                Ok(Some(draft::text(session)))
+            }
+            Self::Experiment => {
+                let Some((plan, before)) = runs.last_plan().zip(runs.before_last()) else {
+                    return Ok(None);
+                };
+                variant::experiment_file(
+                    session.scenario(),
+                    before,
+                    plan,
+                    file.trim_end_matches(".yaml"),
+                )
+                .map(Some)
+            }
+        }
+    }
+}
+
+fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
+    let page = if let Some(played) = programme::shown(active) {
+        let start = Past::at_arrival(&active.session);
+        played
+            .is_over()
+            .then(|| report_file::of_experiment(locale, played, start.cluster(), &[]))?
+    } else {
+        let trouble = active.view.lab.follower.trouble()?;
+        let (watch, plan) = (&trouble.watch, trouble.watch.plan.as_ref()?);
+        let compared = Chart::new(locale, plan, &trouble.comparison.clone()?.finish());
+        report_file::of_failure(locale, plan, watch.account()?, watch.recording()?, &compared)
+    };
+    Some(page.into_file(None))
+}
+
+/// Whether the learner has changed the cluster of an experiment, which its file does not tell.
+#[must_use]
+pub fn has_typed_changes(active: &ActiveSession) -> bool {
+    programme::shown(active).is_some_and(|played| {
+        played.recording().lines.iter().any(|line| matches!(line.fact, Fact::Command { .. }))
+    })
+}

@@ -1,0 +1,76 @@
+//! What a whole run has cost, whichever entry is to blame.
+
+use podlab_cluster::Cluster;
+
+use super::item::Item;
+use crate::account::{Account, Act, HarmKind, Measure, Unmeasured, accounts, latency};
+use crate::recorder::{Findings, Recorder};
+use crate::recording::Ailment;
+
+/// That of one act which stands for the whole timeline.
+pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) -> Account {
+    let recording = &recorder.recording;
+    let act = Act { at: recording.from, done_at: Some(recording.from), ..Act::default() };
+    let mut whole =
+        accounts(recorder, &[act], &mut Findings::default(), cluster, true).swap_remove(0);
+    let parts = || items.iter().filter_map(Item::account).map(|it| &it.outcome);
+
+    let (outcome, requests) = (&mut whole.outcome, recording.requests_in(recording.period()));
+    // That nobody calls a worker takes nothing from the visitors' count, unless only such have failed.
+    let mut failures =
+        items.iter().filter(|it| it.is_failure()).filter_map(Item::account).peekable();
+    let is_unreached =
+        failures.peek().is_some() && failures.all(|it| it.outcome.requests_lost.gap.is_some());
+    outcome.requests_lost = Measure {
+        own: requests.lost,
+        anyway: 0,
+        still_grows: recording
+            .clients
+            .iter()
+            .any(|it| recording[it.lane].last().state.has(Ailment::Losing)),
+        gap: if requests.sent == 0 {
+            Some(Unmeasured::NoVisitors)
+        } else {
+            is_unreached.then_some(Unmeasured::Unreached)
+        },
+    };
+    outcome.requests_sent = requests.sent;
+    outcome.latency_millis = latency(recording, recording.period());
+    outcome.watched = recording.period().length();
+    outcome.has_data |= parts().any(|it| it.has_data);
+    outcome.stop = recording.stops.iter().max_by_key(|it| it.took).copied();
+    outcome.seconds_without_pod.own = parts()
+        .map(|it| it.seconds_without_pod.own)
+        .fold(outcome.seconds_without_pod.own, u64::max);
+    if recording.lanes().any(|(id, _)| recording.workload_of(id).is_some()) {
+        outcome.seconds_without_pod.gap = None;
+    }
+
+    // The time is that of the entry which was slowest to recover.
+    let recoveries: Option<Vec<_>> = parts().map(|it| it.recovered_after).collect();
+    outcome.recovered_after = outcome
+        .recovered_after
+        .zip(recoveries)
+        .map(|(own, all)| all.into_iter().max().unwrap_or(own));
+    let of_commands = parts()
+        .flat_map(|it| &it.harms)
+        .filter(|it| matches!(it.kind, HarmKind::DataLost | HarmKind::CommandFailed));
+    outcome.harms.extend(of_commands.cloned());
+
+    // Only an entry knows whether it was meant to block its rollout.
+    whole.doubt =
+        items.iter().find_map(doubt).or(whole.doubt.filter(|it| *it != Unmeasured::Blocked));
+    whole.is_running = items.iter().filter_map(Item::account).any(|it| it.is_running);
+    whole
+}
+
+fn doubt(item: &Item) -> Option<Unmeasured> {
+    if item.error().is_some() {
+        return Some(Unmeasured::CommandFailed);
+    }
+    let is_meant = item
+        .cue
+        .expect
+        .is_some_and(|it| it.check_failed == Some(true) || it.recovered == Some(false));
+    item.account()?.doubt.filter(|_| !is_meant && !item.only_looks())
+}

@@ -1,0 +1,117 @@
+//! How long the requests of one client take, and the spans in which they are slow.
+
+use podlab_engine::{SimDuration, SimTime, SortedMap};
+use podlab_network::load::client::answer_times;
+use podlab_network::{Load, Outcome};
+
+use crate::recording::{Durations, Fact, Recording, State, Subject, percentile};
+
+/// An answer is slow if it takes twice as long as usual, and this much more.
+const MARGIN_MILLIS: u64 = 50;
+/// Fewer slow answers are a hiccup, such as the first of a new Pod.
+const STREAK_MIN: u64 = 8;
+/// A streak ends when no answer has been slow for this long.
+const QUIET: SimDuration = SimDuration::from_secs(3);
+
+#[derive(Clone)]
+pub(super) struct Stopwatch {
+    client: usize,
+    /// The client's own counters at the last observation.
+    answers: SortedMap<u64, u64>,
+    timeouts: u64,
+    /// What nine of ten answers took at most, when there first were any.
+    usual_millis: Option<u64>,
+    streak: Option<Streak>,
+}
+
+#[derive(Clone)]
+struct Streak {
+    from: SimTime,
+    last: SimTime,
+    answers: SortedMap<u64, u64>,
+    is_told: bool,
+}
+
+impl Stopwatch {
+    /// `stale` counts the timeouts of requests from well before the recording.
+    pub(super) fn new(client: usize, load: &Load, stale: u64) -> Self {
+        let answers = answer_times(load).clone();
+        Self {
+            client,
+            usual_millis: percentile(&answers, 90),
+            answers,
+            timeouts: timeouts(load) - stale,
+            streak: None,
+        }
+    }
+
+    pub(super) fn observe(
+        &mut self,
+        at: SimTime,
+        load: &Load,
+        stale: u64,
+        recording: &mut Recording,
+    ) {
+        let client = &mut recording.clients[self.client];
+        let before = std::mem::replace(&mut self.timeouts, timeouts(load) - stale);
+        if self.timeouts > before {
+            client.durations.push(Durations {
+                at,
+                millis: client.patience.as_millis(),
+                count: self.timeouts - before,
+            });
+        }
+
+        self.usual_millis = self.usual_millis.or_else(|| percentile(answer_times(load), 90));
+        let Some(usual) = self.usual_millis else { return };
+        let mut is_answered = false;
+        for (&millis, &total) in answer_times(load).iter() {
+            let count = total - self.answers.insert(millis, total).unwrap_or(0);
+            if count == 0 {
+                continue;
+            }
+
+            is_answered = true;
+            client.durations.push(Durations { at, millis, count });
+            if millis >= usual * 2 + MARGIN_MILLIS {
+                let new =
+                    || Streak { from: at, last: at, answers: SortedMap::new(), is_told: false };
+                let streak = self.streak.get_or_insert_with(new);
+                streak.last = at;
+                *streak.answers.entry(millis).or_default() += count;
+            }
+        }
+        self.record(at, usual, is_answered, recording);
+    }
+
+    fn record(&mut self, now: SimTime, usual: u64, is_answered: bool, recording: &mut Recording) {
+        let Some(streak) = &mut self.streak else { return };
+        let fast = State::Latency { millis: usual, is_slow: false };
+        let is_quiet = now >= streak.last + QUIET;
+
+        if is_quiet && streak.is_told {
+            // Without answers, the client's own lane tells what has become of them.
+            let lane = recording.lane(Subject::Latency(self.client));
+            recording.set(streak.last, lane, if is_answered { fast } else { State::Absent }, None);
+            if is_answered {
+                recording.say(streak.last, lane, Fact::FastAgain {});
+            }
+        } else if !streak.is_told
+            && streak.answers.values().sum::<u64>() >= STREAK_MIN
+            && streak.last.since(streak.from).as_secs() > 0
+            && let Some(millis) = percentile(&streak.answers, 50)
+        {
+            streak.is_told = true;
+            let lane = recording.lane_from(Subject::Latency(self.client), None, fast);
+            recording.set(streak.from, lane, State::Latency { millis, is_slow: true }, None);
+            recording.say(streak.from, lane, Fact::RequestsSlow { millis, usual });
+        }
+        if is_quiet {
+            self.streak = None;
+        }
+    }
+}
+
+fn timeouts(load: &Load) -> u64 {
+    load.total().of(Outcome::TimedOut) + load.total().of(Outcome::Denied)
+}

@@ -1,0 +1,214 @@
+//! Works out whom each stand-in calls, so that a healthy application stays healthy.
+
+use std::collections::VecDeque;
+use std::net::SocketAddr;
+
+use podlab_cluster::Cluster;
+use podlab_cluster::trace::{PathEnd, Source};
+use podlab_engine::{SortedMap, SortedSet};
+use podlab_machine::runtime::stand_in::{Callee, Conduct, server_for};
+use podlab_model::core::Service;
+use podlab_model::{Kind, Meta, Object, ObjectKey};
+
+use super::mentions::{self, Mention};
+use super::{Member, Mistake, visitors};
+use crate::failure::{is_database, selects};
+use crate::settings::{self, Setting};
+
+/// Of one workload. The limit is podlab's own, since each call makes every request slower to simulate.
+const CALLS_MAX: usize = 10;
+
+/// Members are known by their indices.
+struct Graph<'a> {
+    cluster: &'a Cluster,
+    members: &'a [Member<'a>],
+    /// Those that visitors reach first.
+    fronts: SortedSet<usize>,
+    /// Whom each calls so far.
+    edges: Vec<Vec<usize>>,
+}
+
+struct Call {
+    callee: Callee,
+    /// The members behind the Service.
+    servers: Vec<usize>,
+}
+
+/// `conducts` has one for each member.
+pub(super) fn add(
+    cluster: &Cluster,
+    members: &[Member<'_>],
+    conducts: &mut [Conduct],
+) -> Result<(), Mistake> {
+    let entrances = visitors::entrances(cluster).into_iter().filter_map(|it| cluster.object(&it));
+    let fronts = entrances.flat_map(|it| behind(&it, members)).collect();
+    let mut graph = Graph { cluster, members, fronts, edges: vec![Vec::new(); members.len()] };
+
+    // What the file says comes first, since a later call that would close a circle is left out.
+    let services = cluster.objects(Kind::Service);
+    let mut guessed = SortedMap::new();
+    for (index, member) in members.iter().enumerate() {
+        if let Some((name, correction)) = member.correction
+            && let Some(hosts) = &correction.calls
+        {
+            let calls = graph.add_written(index, hosts);
+            conducts[index].calls =
+                calls.map_err(|message| Mistake { workload: name.clone(), message })?;
+        } else if !is_database(&member.pods[0])
+            && services.iter().any(|it| selects(it, &member.pods[0]))
+        {
+            let all =
+                member.stand_ins.iter().flat_map(|it| settings::of(cluster, &member.pods[0], it));
+            guessed.insert(index, Vec::from_iter(all));
+        }
+    }
+
+    // The rest follows the way of a request.
+    let shared = shared_bundles(guessed.values());
+    let mut queue = VecDeque::from_iter(graph.fronts.iter().copied());
+    let mut left = SortedSet::from_iter(0..members.len());
+    while let Some(index) = queue.pop_front().or_else(|| left.iter().next().copied()) {
+        if !left.remove(&index) {
+            continue;
+        }
+        for setting in guessed.get(&index).into_iter().flatten() {
+            let is_shared = setting.bundle.as_ref().is_some_and(|it| shared.contains(it));
+            graph.add_named(index, setting, is_shared, &mut conducts[index]);
+        }
+        queue.extend(&graph.edges[index]);
+    }
+    Ok(())
+}
+
+/// The ConfigMaps and Secrets that several workloads take as a whole.
+fn shared_bundles<'s>(each: impl Iterator<Item = &'s Vec<Setting>>) -> SortedSet<&'s ObjectKey> {
+    let mut seen = SortedSet::new();
+    let bundles =
+        each.flat_map(|all| SortedSet::from_iter(all.iter().filter_map(|it| it.bundle.as_ref())));
+    bundles.filter(|it| !seen.insert(*it)).collect()
+}
+
+fn behind(service: &Object, members: &[Member<'_>]) -> Vec<usize> {
+    (0..members.len()).filter(|it| selects(service, &members[*it].pods[0])).collect()
+}
+
+impl Graph<'_> {
+    fn add_written(&mut self, caller: usize, hosts: &[String]) -> Result<Vec<Callee>, String> {
+        if hosts.len() > CALLS_MAX {
+            return Err(format!("a workload calls at most {CALLS_MAX} Services"));
+        }
+
+        let mut callees = Vec::new();
+        for host in hosts {
+            let Some(call) = mentions::read(host, true).and_then(|it| self.call(caller, it)) else {
+                return Err(format!(
+                    "there is no Service \"{host}\"; write it like db, db.shop or db:5432"
+                ));
+            };
+            if self.leads_to(&call.servers, caller) {
+                return Err(format!("a call to {host} would come back here, and never end"));
+            }
+            self.edges[caller].extend(call.servers);
+            callees.push(call.callee);
+        }
+        Ok(callees)
+    }
+
+    fn add_named(
+        &mut self,
+        caller: usize,
+        setting: &Setting,
+        is_shared: bool,
+        conduct: &mut Conduct,
+    ) {
+        for mention in mentions::of(&setting.name, &setting.value) {
+            let Some(Call { mut callee, servers }) = self.call(caller, mention) else { continue };
+            let mut known = conduct.calls.iter().chain(&conduct.unanswered);
+            if known.any(|it| it.service == callee.service && it.namespace == callee.namespace)
+                || is_shared && !self.is_likely(caller, &servers)
+                || self.leads_to(&servers, caller)
+                || conduct.calls.len() == CALLS_MAX
+            {
+                continue;
+            }
+
+            callee.setting = Some(setting.name.as_str().into());
+            if self.is_answered(caller, &callee) {
+                self.edges[caller].extend(servers);
+                conduct.calls.push(callee);
+            } else {
+                conduct.unanswered.push(callee);
+            }
+        }
+    }
+
+    /// A list that all share does not say who uses which entry. Anybody may need a database, and
+    /// the front needs the rest.
+    fn is_likely(&self, caller: usize, servers: &[usize]) -> bool {
+        servers.iter().any(|it| {
+            is_database(&self.members[*it].pods[0])
+                || self.fronts.contains(&caller) && !self.fronts.contains(it)
+        })
+    }
+
+    fn leads_to(&self, starts: &[usize], goal: usize) -> bool {
+        let (mut seen, mut open) = (SortedSet::new(), starts.to_vec());
+        while let Some(next) = open.pop() {
+            if seen.insert(next) {
+                open.extend(&self.edges[next]);
+            }
+        }
+        seen.contains(&goal)
+    }
+
+    /// `None` unless the host is a Service with a selector.
+    fn call(&self, caller: usize, mention: Mention<'_>) -> Option<Call> {
+        let own = &*self.members[caller].key.namespace;
+        let find = |name: &str, namespace: &str| {
+            self.cluster.object(&ObjectKey::new(Kind::Service, namespace, name))
+        };
+        // The name of a headless Service may have that of a Pod in front.
+        let service = match Vec::from_iter(mention.host.split('.').take_while(|it| *it != "svc"))[..]
+        {
+            [name] => find(name, own),
+            [first, second] => find(first, second).or_else(|| find(second, own)),
+            [_, name, namespace] => find(name, namespace),
+            _ => None,
+        }?;
+        let spec = service.get::<Service>()?.spec.as_ref().filter(|it| it.selector.is_some())?;
+        let port = mention.port.or_else(|| spec.ports.as_ref()?.first()?.port.try_into().ok())?;
+
+        // A stand-in makes its own calls only for a request.
+        let servers = behind(&service, self.members);
+        let is_http = servers
+            .iter()
+            .map(|it| &self.members[*it])
+            .all(|it| !is_database(&it.pods[0]) && (mention.is_http || !it.stand_ins.is_empty()));
+        let ObjectKey { namespace, name, .. } = service.key();
+        let callee = Callee {
+            namespace,
+            service: name,
+            host: mention.host.into(),
+            port,
+            is_http,
+            setting: None,
+        };
+        Some(Call { callee, servers })
+    }
+
+    fn is_answered(&self, caller: usize, callee: &Callee) -> bool {
+        let meta = &self.members[caller].pods[0].metadata;
+        let source = Source::Pod(meta.namespace().into(), meta.name().into());
+        let Some(client) = self.cluster.prober(&source) else { return false };
+        let Ok(resolved) = client.resolve(&callee.host) else { return false };
+
+        client.paths("TCP", SocketAddr::new(resolved.addresses[0], callee.port)).iter().all(
+            |path| {
+                let PathEnd::Arrives(node, to) = path.end else { return false };
+                self.cluster.sandbox_at(node, to).is_some_and(|it| {
+                    it.listens_externally(to.port()) || server_for(it, to.port()).is_some()
+                })
+            },
+        )
+    }
+}

@@ -1,0 +1,76 @@
+//! Sets up the parts of the cluster that are podlab's choice, so that they do not decide a result.
+
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
+use podlab_model::well_known::ZONE_LABEL;
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
+use crate::failure::{Need, is_installed, workload_of};
+use crate::setup_command::kubectl;
+
+/// An add-on's new Pod has been pulled and is ready by then.
+const START_TIME: SimDuration = SimDuration::from_secs(30);
+/// A quota that podlab adds has room for so many more Pods.
+const QUOTA_ROOM: usize = 2;
+
+/// Both Pods of CoreDNS often start on the first node that is ready. A new one avoids that node.
+pub(crate) fn spread_dns(cluster: &mut Cluster) -> Result<(), String> {
+    let dns = ObjectKey::new(Kind::Deployment, "kube-system", "coredns");
+    let mut pods = cluster.all::<Pod>();
+    pods.retain(|pod| workload_of(pod) == dns);
+
+    match &pods[..] {
+        [one, other] if one.node().is_some() && one.node() == other.node() => kubectl(
+            cluster,
+            &format!("-n kube-system delete pod {} --wait=false", other.metadata.name()),
+        ),
+        _ => Ok(()),
+    }
+}
+
+/// Neither the DNS nor podlab's ingress controller is left to depend on one machine.
+pub(super) fn spread_add_ons(cluster: &mut Cluster) -> Result<(), String> {
+    let before = cluster.now();
+    spread_dns(cluster)?;
+    let controller = ObjectKey::new(Kind::Deployment, "ingress-nginx", "ingress-nginx-controller");
+    if cluster.object(&controller).is_some_and(|it| !is_installed(&it)) {
+        kubectl(cluster, &format!("-n ingress-nginx scale {controller} --replicas=3"))?;
+    }
+
+    if cluster.now() > before {
+        cluster.run_until(cluster.now() + START_TIME);
+    }
+    Ok(())
+}
+
+/// Adds a quota, zones or racks for a failure that needs them, and returns the commands for that.
+/// There are none for any other need.
+///
+/// # Errors
+/// When one of them is refused.
+pub fn supply(
+    cluster: &mut Cluster,
+    need: Need,
+    target: Option<&ObjectKey>,
+) -> Result<Vec<String>, String> {
+    let labels = |label: &str, values: [&str; 3]| {
+        let nodes = cluster.spec().worker_names().zip(values.into_iter().cycle());
+        Vec::from_iter(nodes.map(|(node, value)| format!("label node {node} {label}={value}")))
+    };
+    let lines = match (need, target) {
+        (Need::Zones, _) => labels(ZONE_LABEL, ["a", "a", "b"]),
+        (Need::Racks, _) => labels("hall/rack", ["1", "1", "2"]),
+        (Need::Quota, Some(ObjectKey { namespace, .. })) => {
+            let pods = cluster
+                .count::<Pod>(|it| *it.metadata.namespace() == **namespace && it.is_active());
+            vec![format!("-n {namespace} create quota lab --hard=pods={}", pods + QUOTA_ROOM)]
+        }
+        _ => return Ok(Vec::new()),
+    };
+
+    for line in &lines {
+        kubectl(cluster, line)?;
+    }
+    cluster.run_until(cluster.now() + SimDuration::from_secs(2));
+    Ok(lines.iter().map(|line| format!("kubectl {line}")).collect())
+}

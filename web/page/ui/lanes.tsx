@@ -1,0 +1,92 @@
+// All lanes of a recording on one time axis, and its tables. They share their styles with a saved report.
+
+import { perform } from "../app.ts";
+import type { Lanes, ResultTable, Sentence, TimeChart, View } from "../protocol.ts";
+import { text } from "../texts.ts";
+import { Tabs } from "./action.tsx";
+import { withCode } from "./runs.tsx";
+
+export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) {
+  const look = (cell: number) => perform({ do: "row", index: clients.length + cell, opens: false });
+  return (
+    <div class="requests-chart">
+      <div class="top">
+        <Tabs tabs={clients} label={text("views")} />
+      </div>
+      <div class="results" tabIndex={0}>
+        <p>{lanes.headline.map(sentence)}</p>
+        {lanes.comparison && <Table {...lanes.comparison} />}
+        {lanes.chart && <Chart chart={lanes.chart} lanes={lanes} onLook={look} />}
+        {lanes.table && <Table {...lanes.table} />}
+        <p>{lanes.ending.map(sentence)}</p>
+      </div>
+    </div>
+  );
+}
+
+const sentence = ({ text, meaning }: Sentence) => <span class={meaning}>{withCode(text)} </span>;
+
+function Chart({ chart, lanes, onLook }: { chart: TimeChart; lanes: Lanes; onLook(cell: number): void }) {
+  const onClick = (event: MouseEvent) => {
+    const { left, width } = (event.currentTarget as Element).getBoundingClientRect();
+    onLook(Math.max(0, Math.floor(((event.clientX - left) / width) * chart.cells)));
+  };
+  return (
+    <figure class="lanes" style={{ "--cells": chart.cells, "--rows": chart.rows.length }}>
+      <div class="lane-marks">
+        {chart.marks.map(({ cell, text }) => (
+          <b style={{ "--at": cell }}>{text}</b>
+        ))}
+        {lanes.cursor !== null && <b style={{ "--at": lanes.cursor + 0.5 }}>▼</b>}
+      </div>
+      {chart.rows.map(({ name, node, isPod, pieces, note }) => (
+        <>
+          <div class={isPod ? "lane-name lane-of-pod" : "lane-name"}>
+            {name} <small>{node}</small>
+          </div>
+          {/* biome-ignore lint/a11y: the time bar and the moments of the report do the same */}
+          <div class="lane" title={text("lookAtMoment")} onClick={onClick}>
+            {pieces.map(({ cells, look, label }) => (
+              <span data-look={look} style={{ flex: cells }}>
+                {label.length < cells && label}
+              </span>
+            ))}
+          </div>
+          <small>{note}</small>
+        </>
+      ))}
+      <div class="lane-ticks">
+        {[...chart.ticks, ...chart.folds.map((cell) => ({ cell: cell - 2, text: "≈" }))].map(({ cell, text }) => (
+          <small style={{ "--at": cell }}>{text}</small>
+        ))}
+      </div>
+      <figcaption>
+        {lanes.keys.map(({ look, label }) => (
+          <small>
+            <span data-look={look} />
+            {label}
+          </small>
+        ))}
+      </figcaption>
+    </figure>
+  );
+}
+
+function Table({ headings, rows }: ResultTable) {
+  return (
+    <table>
+      <thead>
+        <tr>{headings.map((heading) => (heading ? <th>{heading}</th> : <td />))}</tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr>
+            {row.map((cell) => (
+              <td>{sentence(cell)}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
