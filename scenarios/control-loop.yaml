@@ -49,21 +49,20 @@ spec:
 
             kubectl scale deployment shop --replicas=5
 
-        Try it in slow motion. Press `? space` to pause, `esc` to return to the shell, and enter the command. Then press
-        `? .`, and `.` again and again, to step through the events in **Messages**. After that, `space` resumes, `tab` goes
-        to the picture, and `esc` to the shell.
+        **Messages** shows who then sends what to whom. To see it in slow motion, pause with `? space` before you enter the
+        command. Each `? .` then runs to the next event, and `? space` resumes.
       zh-Hant: |
         `shop` 有兩個 Pod，你想要五個。kubectl 會把每個指令送給 **API server**，也就是控制平面裡接收所有請求的程式：
 
             kubectl scale deployment shop --replicas=5
 
-        用慢動作試一次：先按 `? space` 暫停，按 `esc` 回到 shell，再輸入指令。接著按 `? .`，然後重複按 `.`，在**訊息**畫面逐一查看事件。最後按 `space` 讓時間繼續，按 `tab` 切換到叢集的圖，按 `esc` 回到 shell。
+        **訊息**畫面會顯示接著誰送了什麼給誰。想看慢動作，就在輸入指令前按 `? space` 暫停。之後每按一次 `? .` 就前進一個事件，`? space` 讓時間繼續。
       zh-Hans: |
         `shop` 有两个 Pod，你想要五个。kubectl 把每条命令都发给 **API server**，也就是控制平面里接收所有请求的程序：
 
             kubectl scale deployment shop --replicas=5
 
-        用慢动作试一次：先按 `? space` 暂停，按 `esc` 回到 shell，再输入命令。接着按 `? .`，然后反复按 `.`，在**消息**视图里逐个查看事件。最后按 `space` 让时间继续，按 `tab` 切换到集群的图，按 `esc` 回到 shell。
+        **消息**视图会显示接着谁送了什么给谁。想看慢动作，就在输入命令前按 `? space` 暂停。之后每按一次 `? .` 就前进一个事件，`? space` 让时间继续。
     picture: {view: messages}
     predict:
       ask:
@@ -121,25 +120,28 @@ spec:
       en: |
         The built-in controllers all run in one program of the control plane, the **controller manager**.
 
-        Stop it: press `? x` and choose **stop component**, *kube-controller-manager*. Then delete one Pod of `shop`
+        Stop it, and then delete one Pod of `shop`
         (`tab` lists the names and completes them):
 
+            fault StopComponent kube-controller-manager
             kubectl delete pod shop-…
 
         Leave the replica count at five. Wait 15 seconds and count the Pods again.
       zh-Hant: |
         內建的控制器全都在控制平面的同一個程式裡執行，這個程式叫做 **controller manager**。
 
-        把它停掉：按 `? x`，選**停止元件** *kube-controller-manager*。然後刪除 `shop` 的一個 Pod（按 `tab` 可以列出並補完名字）：
+        把它停掉，然後刪除 `shop` 的一個 Pod（按 `tab` 可以列出並補完名字）：
 
+            fault StopComponent kube-controller-manager
             kubectl delete pod shop-…
 
         副本數維持五個。等 15 秒，再數一次 Pod。
       zh-Hans: |
         内置的控制器全都运行在控制平面的同一个程序里，它叫**控制器管理器**（controller manager）。
 
-        把它停掉：按 `? x`，选**停止组件** *kube-controller-manager*。然后删除 `shop` 的一个 Pod（按 `tab` 可以列出并补全名字）：
+        把它停掉，然后删除 `shop` 的一个 Pod（按 `tab` 可以列出并补全名字）：
 
+            fault StopComponent kube-controller-manager
             kubectl delete pod shop-…
 
         副本数保持五个。等 15 秒，再数一次 Pod。
@@ -186,7 +188,9 @@ spec:
           en: The replica count of `shop` isn't five.
           zh-Hant: "`shop` 的副本數不是五。"
           zh-Hans: "`shop` 的副本数不是五。"
-      - expr: pods('default', 'app=shop').filter(p, !p.deleting).size() < 5
+      - expr: >-
+          pods('default', 'app=shop').filter(p, !p.deleting).size() < 5 && endpointslices('default', 'shop').exists(s,
+            s.endpoints.exists(e, e.conditions.ready && !pods('default').exists(p, p.name == e.targetRef.name && !p.deleting)))
         met: {en: a Pod is deleted, zh-Hant: 已刪除一個 Pod, zh-Hans: 已删除一个 Pod}
         unmet:
           en: You haven't deleted a Pod of `shop` since stopping it.

@@ -246,9 +246,9 @@ spec:
     picture: {veil: [namespace/media]}
     goal:
       title:
-        en: Stop the evictions for two minutes
-        zh-Hant: 讓驅逐連續兩分鐘不再發生
-        zh-Hans: 让驱逐连续两分钟不再发生
+        en: Keep the Pods in default ready for two minutes
+        zh-Hant: 讓 default 的 Pod 保持就緒兩分鐘
+        zh-Hans: 让 default 的 Pod 保持就绪两分钟
       parts:
       - expr: >-
           get('Deployment', 'default', 'reports').spec.template.spec.containers.exists(c, c.image == 'podlab/memory-hog:1' &&
@@ -261,9 +261,9 @@ spec:
       - expr: pods('default', 'app=reports').exists(p, p.phase != 'Failed' && p.requests.memory >= milli('600Mi'))
         met: {en: it requests that, zh-Hant: "它的資源請求夠了", zh-Hans: "它的资源请求够了"}
         unmet:
-          en: No Pod of `reports` requests the 600 MiB that it uses.
-          zh-Hant: "`reports` 沒有 Pod 的資源請求達到它使用的 600 MiB。"
-          zh-Hans: "`reports` 没有 Pod 的资源请求达到它使用的 600 MiB。"
+          en: No Pod of `reports` requests the 600Mi that it uses (600M is less).
+          zh-Hant: "`reports` 沒有任何 Pod 請求它所用的 600Mi（600M 比較少）。"
+          zh-Hans: "`reports` 没有任何 Pod 请求它所用的 600Mi（600M 比较少）。"
       - expr: pods('default', 'app=reports').exists(p, p.ready && p.restarts == 0 && p.requests.memory >= milli('600Mi'))
         met: {en: it is ready, zh-Hant: 它已就緒, zh-Hans: 它已就绪}
         unmet:
@@ -398,6 +398,13 @@ spec:
           en: The program no longer stores its parts in `/scratch`.
           zh-Hant: 程式不再把資料存進 `/scratch`。
           zh-Hans: 程序不再把数据存进 `/scratch`。
+      - expr: >-
+          pods('media', 'app=uploads').filter(p, p.ready && !p.deleting).all(p, p.spec.containers[0].volumeMounts.exists(m, m.name
+          == 'scratch' && m.mountPath in ['/scratch', '/scratch/']))
+        unmet:
+          en: The volume `scratch` is no longer mounted at `/scratch`.
+          zh-Hant: 磁碟區 `scratch` 不再掛載於 `/scratch`。
+          zh-Hans: 卷 `scratch` 不再挂载于 `/scratch`。
       - expr: pods('media', 'app=uploads').exists(p, p.ready && !p.deleting && logs('media', p.name).contains('part 20 stored'))
         unmet:
           en: The present Pod has not stored its twentieth part. That takes a minute.

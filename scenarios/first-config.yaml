@@ -250,6 +250,11 @@ spec:
           en: There is no ConfigMap `shop-config` yet.
           zh-Hant: 還沒有名為 `shop-config` 的 ConfigMap。
           zh-Hans: 还没有名为 `shop-config` 的 ConfigMap。
+      - expr: get('ConfigMap', 'default', 'shop-config').data.GREETING != ''
+        unmet:
+          en: "`shop-config` has no key `GREETING`."
+          zh-Hant: "`shop-config` 沒有 `GREETING` 這個鍵。"
+          zh-Hans: "`shop-config` 没有 `GREETING` 这个键。"
     hints:
     - en: A ConfigMap is applied like any other manifest.
       zh-Hant: ConfigMap 和其他清單檔案一樣，套用就行。
@@ -264,7 +269,7 @@ spec:
       en: |
         A container has to ask for a ConfigMap. `envFrom` turns each key into a variable.
 
-        Add it at the end of `shop.yaml`, lined up with `image`, and fill the gap:
+        Add it at the end of `shop.yaml`, lined up with `image`, and fill the gap. Begin at the end of the last line, so that nano indents for you:
 
         ```yaml
         image: podlab/shop:1
@@ -281,7 +286,7 @@ spec:
       zh-Hant: |
         容器必須指名要用哪個 ConfigMap。`envFrom` 會把每個鍵變成一個變數。
 
-        把它加在 `shop.yaml` 的最後，和 `image` 對齊，並填好空白處：
+        把它加在 `shop.yaml` 的最後，和 `image` 對齊，並填好空白處。請從最後一行的行尾開始，nano 就會自動縮排：
 
         ```yaml
         image: podlab/shop:1
@@ -298,7 +303,7 @@ spec:
       zh-Hans: |
         容器必须指明要用哪个 ConfigMap。`envFrom` 会把每个键变成一个变量。
 
-        把它加在 `shop.yaml` 的末尾，和 `image` 对齐，并填好空白：
+        把它加在 `shop.yaml` 的末尾，和 `image` 对齐，并填好空白。请从最后一行的行尾开始，nano 就会自动缩进：
 
         ```yaml
         image: podlab/shop:1
@@ -409,9 +414,9 @@ spec:
         zh-Hans: 等你替换它的 Pod 之后
       answer: 2
       because:
-        en: Variables are set when a container starts. These containers keep the old greeting, however long you wait.
-        zh-Hant: 變數是在容器啟動時設定的。不管等多久，這些容器都還是用舊的問候語。
-        zh-Hans: 变量是在容器启动时设置的。不管等多久，这些容器用的都还是旧的问候语。
+        en: Variables are set when a container starts. One that was running before the change keeps the old greeting, however long you wait.
+        zh-Hant: 變數是在容器啟動時設定的。不管等多久，修改前就在執行的容器都還是用舊的問候語。
+        zh-Hans: 变量是在容器启动时设置的。不管等多久，修改前就在运行的容器用的都还是旧的问候语。
     goal:
       title:
         en: Change the ConfigMap, and call the shop
@@ -478,6 +483,13 @@ spec:
         zh-Hant: 讓每個 Pod 都換上新的問候語
         zh-Hans: 让每个 Pod 都用上新的问候语
       parts:
+      - expr: >-
+          !get('Deployment', 'default', 'shop').spec.template.spec.containers.exists(c, has(c.env) && c.env.exists(e, e.name ==
+          'GREETING' && has(e.value)))
+        unmet:
+          en: The greeting is written in the Deployment, so the ConfigMap has no effect.
+          zh-Hant: 問候語寫在 Deployment 裡，所以 ConfigMap 沒有作用。
+          zh-Hans: 问候语写在 Deployment 里，所以 ConfigMap 没有作用。
       - script: |
           greeting=$(kubectl get configmap shop-config -o jsonpath='{.data.GREETING}') || exit 1
           pods=$(kubectl get pods -l app=shop -o name)
@@ -563,9 +575,9 @@ spec:
         zh-Hans: Secret 的值只是编码，并没有加密。它的保护来自权限：可以只允许少数人读取 Secret。
     goal:
       title:
-        en: Create the Secret, and try to read it
-        zh-Hant: 建立 Secret，再試著讀取
-        zh-Hans: 创建 Secret，再试着读取
+        en: Create the Secret, and read it into seen.txt
+        zh-Hant: 建立 Secret，並把它讀進 seen.txt
+        zh-Hans: 创建 Secret，并把它读进 seen.txt
       parts:
       - expr: exists('Secret', 'default', 'supplier')
         met:

@@ -449,7 +449,9 @@ spec:
         zh-Hant: 刪除商店的一個 Pod 並觀察
         zh-Hans: 删除商店的一个 Pod 并观察
       parts:
-      - expr: pods('default', 'app=shop').exists(p, p.created >= step_began())
+      - expr: >-
+          pods('default', 'app=shop').exists(p, p.created >= step_began()) &&
+          events('default', 'Killing').exists(e, e.involvedObject.name.startsWith('shop-'))
         met:
           en: a Pod was deleted
           zh-Hant: 已刪除一個 Pod

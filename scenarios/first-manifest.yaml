@@ -143,7 +143,7 @@ spec:
         zh-Hant: 用清單檔案建立 shop
         zh-Hans: 用清单创建 shop
       parts:
-      - expr: "!exists('Pod', 'default', 'shop') || !('run' in get('Pod', 'default', 'shop').labels)"
+      - expr: "!exists('Pod', 'default', 'shop') || get('Pod', 'default', 'shop').created >= step_began() && !('run' in get('Pod', 'default', 'shop').labels)"
         met:
           en: old Pod is gone
           zh-Hant: 舊 Pod 已刪除

@@ -189,11 +189,11 @@ spec:
         遇到困难时，`? h` 会给你提示。
     goal:
       title:
-        en: Request /tea and find it in the log
-        zh-Hant: 請求 /tea，並在日誌裡找到它
-        zh-Hans: 请求 /tea，并在日志里找到它
+        en: Get a request for /tea into the log
+        zh-Hant: 讓日誌裡出現 /tea 的請求
+        zh-Hans: 让日志里出现 /tea 的请求
       parts:
-      - expr: logs('default', 'shop').contains('GET /tea')
+      - expr: logs('default', 'shop').matches('GET /tea[^a-z]')
         met:
           en: it is in the log
           zh-Hant: 日誌裡有了
@@ -292,21 +292,21 @@ spec:
       zh-Hans: 执行 `kubectl run spare --image=podlab/shop:1`，再执行 `kubectl exec spare -- touch /tmp/hi`。
   - say:
       en: |
-        First answer the question: choose one of the options by its number. A wrong guess costs nothing.
+        This step has a question, which you answer by a number. A wrong guess costs nothing.
 
         Then let the cluster show you. Delete `spare`, and watch the picture:
 
             kubectl delete pod spare
             kubectl get pods
       zh-Hant: |
-        先回答問題：輸入數字再按 enter。猜錯也沒關係。
+        這一步有個問題，輸入數字再按 enter 來回答。猜錯也沒關係。
 
         接著讓叢集告訴你答案。刪除 `spare`，並觀察右邊的圖：
 
             kubectl delete pod spare
             kubectl get pods
       zh-Hans: |
-        先回答问题：输入数字再按 enter。猜错也没关系。
+        这一步有个问题，输入数字再按 enter 来回答。猜错也没关系。
 
         然后让集群告诉你答案。删除 `spare`，并观察右边的图：
 
@@ -354,9 +354,9 @@ spec:
           zh-Hant: 指令已完成
           zh-Hans: 命令已完成
         unmet:
-          en: The command that deletes `spare` hasn't finished yet.
-          zh-Hant: 刪除 `spare` 的指令還沒有完成。
-          zh-Hans: 删除 `spare` 的命令还没有完成。
+          en: "`spare` is still there."
+          zh-Hant: "`spare` 還在。"
+          zh-Hans: "`spare` 还在。"
       hold: 4s
     hints:
     - en: "`kubectl delete` takes the word `pod` and a name."

@@ -622,9 +622,9 @@ spec:
     picture: {subject: [service/shop, deployment/shop], show: []}
     goal:
       title:
-        en: Make the file agree with the cluster
-        zh-Hant: 讓檔案和叢集一致
-        zh-Hans: 让文件和集群一致
+        en: Make the file name version 1 again
+        zh-Hant: 讓 shop.yaml 重新寫著版本 1
+        zh-Hans: 让 shop.yaml 重新写著版本 1
       parts:
       - expr: file('shop.yaml').contains('podlab/shop:1')
         met:

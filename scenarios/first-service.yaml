@@ -458,9 +458,9 @@ spec:
     picture: {subject: [service/shop, deployment/shop, pod/extra], show: [labels]}
     goal:
       title:
-        en: Take extra out of the Service, then delete it
-        zh-Hant: 讓 extra 離開 Service，再刪除它
-        zh-Hans: 让 extra 离开 Service，再删除它
+        en: Get extra out of the Service and the cluster
+        zh-Hant: 讓 extra 離開 Service 和叢集
+        zh-Hans: 让 extra 离开 Service 和集群
       parts:
       - expr: "!pods('default', 'app=shop').exists(p, p.name == 'extra')"
         met:

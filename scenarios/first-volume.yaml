@@ -407,19 +407,19 @@ spec:
         zh-Hans: 容器崩溃时 emptyDir 会保留，Pod 删除时则不会。它适合放临时文件，不适合放订单。
     goal:
       title:
-        en: Replace the Pod, and ask for the order
-        zh-Hant: 更換 Pod，再查詢訂單
-        zh-Hans: 替换 Pod，再查询订单
+        en: Replace the Pod of Redis
+        zh-Hant: 替換 Redis 的 Pod
+        zh-Hans: 替换 Redis 的 Pod
       parts:
-      - expr: pods('default', 'app=redis').exists(p, p.ready && p.created >= step_began())
+      - expr: pods('default', 'app=redis').exists(p, p.ready) && pods('default', 'app=redis').all(p, p.created >= step_began())
         met:
           en: a new Pod runs
           zh-Hant: 新的 Pod 正在執行
           zh-Hans: 新的 Pod 正在运行
         unmet:
-          en: No new Pod of Redis is running yet.
-          zh-Hant: 還沒有新的 Redis Pod 在執行。
-          zh-Hans: 还没有新的 Redis Pod 在运行。
+          en: No new Pod of Redis has taken the place of the old one yet.
+          zh-Hant: 還沒有新的 Redis Pod 取代舊的。
+          zh-Hans: 还没有新的 Redis Pod 取代旧的。
       hold: 6s
     hints:
     - en: Delete the Pod, not the Deployment.
@@ -691,6 +691,11 @@ spec:
           en: The Deployment `redis` hasn't been deleted yet.
           zh-Hant: Deployment `redis` 還沒有刪除。
           zh-Hans: Deployment `redis` 还没有删除。
+      - expr: get('PersistentVolumeClaim', 'default', 'orders').created < step_began()
+        unmet:
+          en: The claim was deleted too, and the order with it. Go back with `undo`.
+          zh-Hant: PVC 也被刪除了，訂單跟著消失。用 `undo` 倒回去。
+          zh-Hans: PVC 也被删除了，订单跟着消失。用 `undo` 倒回去。
       - expr: get('Deployment', 'default', 'redis').readyReplicas == 1
         met:
           en: Redis runs again

@@ -93,7 +93,7 @@ spec:
         zh-Hans: 只有超过半数的成员保存了数据，etcd 才接受一次写入。这个多数称为**法定人数**（quorum）。三个中的两个构成法定人数，一个则不够。
   - say:
       en: |
-        Open the fault menu (`? x`) and choose **power off** for **master-1**, or type:
+        Power off **master-1**:
 
             fault NodeDown master-1
 
@@ -101,9 +101,9 @@ spec:
 
             kubectl scale deployment web --replicas=3
 
-        The new Pod can take 15 seconds to appear. If master-1 held a Lease, that has to expire before another node takes over.
+        If kubectl fails while etcd elects a leader, try again. The new Pod can take 15 seconds to appear. If master-1 held a Lease, that has to expire before another node takes over.
       zh-Hant: |
-        關掉第一台控制平面節點。打開故障選單（`? x`），對 **master-1** 選**關閉電源**，或輸入：
+        關掉第一台控制平面節點 **master-1**：
 
             fault NodeDown master-1
 
@@ -111,9 +111,9 @@ spec:
 
             kubectl scale deployment web --replicas=3
 
-        新的 Pod 可能要 15 秒才會出現。如果 master-1 持有 Lease，要等它過期，其他節點才能接手。
+        如果 kubectl 在 etcd 選舉 leader 時失敗，就再試一次。新的 Pod 可能要 15 秒才會出現。如果 master-1 持有 Lease，要等它過期，其他節點才能接手。
       zh-Hans: |
-        关掉第一台控制平面节点。打开故障菜单（`? x`），对 **master-1** 选**关闭电源**，或输入：
+        关掉第一台控制平面节点 **master-1**：
 
             fault NodeDown master-1
 
@@ -121,7 +121,7 @@ spec:
 
             kubectl scale deployment web --replicas=3
 
-        新 Pod 可能要 15 秒才出现。如果 master-1 持有 Lease，要等它过期后其他节点才能接管。
+        如果 kubectl 在 etcd 选举 leader 时失败，就再试一次。新 Pod 可能要 15 秒才出现。如果 master-1 持有 Lease，要等它过期后其他节点才能接管。
     goal:
       title:
         en: Power off master-1, then scale web to 3
@@ -134,12 +134,17 @@ spec:
           en: All three control-plane nodes are still running.
           zh-Hant: 三台控制平面節點都還在執行。
           zh-Hans: 三台控制平面节点都还在运行。
+      - expr: etcd().members.exists(m, m.name == 'master-1' && !m.up)
+        unmet:
+          en: master-1 is still running. Repeat `undo` until all three run, and power off master-1.
+          zh-Hant: master-1 仍在執行。重複 `undo` 直到三台都在執行，再關閉 master-1。
+          zh-Hans: master-1 仍在运行。重复 `undo` 直到三台都在运行，再关闭 master-1。
       - expr: etcd().up == 2
         met: {en: two still run, zh-Hant: 兩台仍在運作, zh-Hans: 两台仍在运行}
         unmet:
-          en: More than one control-plane node is down. Power the others on again.
-          zh-Hant: 關掉的控制平面節點不只一台，請把其他的重新開機。
-          zh-Hans: 关掉的控制平面节点不只一台，请把其他的重新开机。
+          en: More than one control-plane node is down. Power the others on with `fault NodeUp NAME`.
+          zh-Hant: 關掉的控制平面節點不只一台，請用 `fault NodeUp NAME` 把其他的重新開機。
+          zh-Hans: 关掉的控制平面节点不只一台，请用 `fault NodeUp NAME` 把其他的重新开机。
       - expr: etcd().quorum && etcd().leader != ''
         met: {en: etcd has a leader, zh-Hant: etcd 有 leader, zh-Hans: etcd 有 leader}
         unmet:
@@ -244,6 +249,11 @@ spec:
           en: "No control-plane node is left. Power one on: this step needs exactly one."
           zh-Hant: 控制平面節點全都關了。請開啟其中一台：這一步需要剛好一台。
           zh-Hans: 控制平面节点全都关了。请打开其中一台：这一步需要刚好一台。
+      - expr: etcd().members.exists(m, m.name == 'master-3' && m.up)
+        unmet:
+          en: master-3 is the one that has to keep running. Repeat `undo` until it runs, and power off master-2.
+          zh-Hant: 必須繼續執行的是 master-3。重複 `undo` 直到它在執行，再關閉 master-2。
+          zh-Hans: 必须继续运行的是 master-3。重复 `undo` 直到它在运行，再关闭 master-2。
       - expr: load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
         met: {en: requests are being counted, zh-Hant: 正在統計請求, zh-Hans: 正在统计请求}
         unmet:

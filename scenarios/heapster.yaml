@@ -196,6 +196,11 @@ spec:
           en: Heapster's Pod has no memory limit of 150Mi or less.
           zh-Hant: Heapster 的 Pod 沒有 150Mi 以下的記憶體限制。
           zh-Hans: Heapster 的 Pod 没有 150Mi 以下的内存限制。
+      - expr: pods('default', 'app=heapster').exists(p, amount(p.spec.containers[0].resources.limits.memory) >= amount('150Mi') / 2)
+        unmet:
+          en: "Its limit is far below 150Mi. Check the unit: `m` means a thousandth of a byte."
+          zh-Hant: 它的限制遠低於 150Mi。請檢查單位：`m` 是千分之一個 byte。
+          zh-Hans: 它的限制远低于 150Mi。请检查单位：`m` 是千分之一个 byte。
       - expr: pods('default', 'app=shop').filter(p, p.ready).size() >= 2
         met: {en: the shop is ready, zh-Hant: 商店已就緒, zh-Hans: 商店已就绪}
         unmet:
@@ -229,19 +234,19 @@ spec:
 
         In 2015 there were two remedies: keep no history in memory, or run Heapster away from the applications. Its
         variable `CACHE` says how long it keeps measurements, now `10m`. The file `dedicated.yaml` is a patch for its
-        Deployment that moves it to a node of its own.
+        Deployment (`patch --patch-file`) that moves it to a node of its own.
 
         **Your task:** keep Heapster running, with either remedy. It must still have a memory limit.
       zh-Hant: |
         商店沒事了，Heapster 卻一再 `OOMKilled`。容器越多、每個容器保留的測量值越多，它用的記憶體就越多，這裡大約需要 4Gi。
 
-        2015 年有兩種解法：不在記憶體裡保留歷史資料，或讓 Heapster 和應用程式分開執行。變數 `CACHE` 決定測量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的 patch，會把它移到專用的節點。
+        2015 年有兩種解法：不在記憶體裡保留歷史資料，或讓 Heapster 和應用程式分開執行。變數 `CACHE` 決定測量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的 patch（`patch --patch-file`），會把它移到專用的節點。
 
         **任務**：任選一種方法，讓 Heapster 持續執行。記憶體限制仍要保留。
       zh-Hans: |
         商店安全了，Heapster 却反复 `OOMKilled`。容器越多、每个容器保留的测量值越多，它占用的内存就越多，这里大约需要 4Gi。
 
-        2015 年有两种办法：不在内存里保留历史数据，或者让 Heapster 与应用分开运行。变量 `CACHE` 决定测量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的补丁，会把它移到专用节点。
+        2015 年有两种办法：不在内存里保留历史数据，或者让 Heapster 与应用分开运行。变量 `CACHE` 决定测量值保留多久，目前是 `10m`。`dedicated.yaml` 是 Deployment 的补丁（`patch --patch-file`），会把它移到专用节点。
 
         **任务**：任选一种方法，让 Heapster 持续运行。内存限制仍要保留。
     unaided: true

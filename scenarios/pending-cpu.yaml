@@ -175,6 +175,11 @@ spec:
           en: "`reports` doesn't have three running, up-to-date Pods."
           zh-Hant: "`reports` 沒有三個執行中而且是最新版的 Pod。"
           zh-Hans: "`reports` 没有三个运行中而且是最新版的 Pod。"
+      - expr: pods('default', 'app in (web,reports)').all(p, p.deleting || p.requests.cpu > 0)
+        unmet:
+          en: A Pod requests no CPU at all, so it would get the least on a busy node. Request a little.
+          zh-Hant: 有 Pod 完全沒有請求 CPU，節點一忙，它分到的就最少。請給它一點請求量。
+          zh-Hans: 有 Pod 完全没有请求 CPU，节点一忙，它分到的就最少。请给它一点请求量。
       hold: 3s
     hints:
     - en: Compare what `web` requests with what is left of a node's 2 CPUs after the request of `reports`.

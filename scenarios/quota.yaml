@@ -132,9 +132,9 @@ spec:
       because:
         en: >-
           The API server checks the quota when a Pod is created. It is the Deployment's ReplicaSet that tries to create the
-          third Pod, so the ReplicaSet gets the error, and you don't see it.
-        zh-Hant: API server 會在建立 Pod 時檢查配額。嘗試建立第三個 Pod 的是 Deployment 的 ReplicaSet，所以收到錯誤的是它，你不會看到。
-        zh-Hans: API server 在创建 Pod 时检查配额。尝试创建第三个 Pod 的是 Deployment 的 ReplicaSet，所以收到错误的是它，你看不到。
+          third Pod, so a full quota refuses the ReplicaSet, and you see no error.
+        zh-Hant: API server 會在建立 Pod 時檢查配額。嘗試建立第三個 Pod 的是 Deployment 的 ReplicaSet，所以配額用滿時被拒絕的是它，你不會看到錯誤。
+        zh-Hans: API server 在创建 Pod 时检查配额。尝试创建第三个 Pod 的是 Deployment 的 ReplicaSet，所以配额用满时被拒绝的是它，你看不到错误。
   - say:
       en: |
         Your team deployed `web` in the namespace `team` without an error, but it has no Pods at all. Its ReplicaSet's events
@@ -169,7 +169,7 @@ spec:
         zh-Hant: 在配額內執行兩個 web Pod
         zh-Hans: 在配额内运行两个 web Pod
       parts:
-      - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard && q.used['requests.cpu'] > 0)
+      - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard)
         met: {en: a quota limits CPU, zh-Hant: 有配額限制 CPU, zh-Hans: 有配额限制 CPU}
         unmet:
           en: No quota limits the `requests.cpu` of the team's Pods.
@@ -196,6 +196,16 @@ spec:
           en: "`batch` does not have two ready Pods."
           zh-Hant: "`batch` 還沒有兩個就緒的 Pod。"
           zh-Hans: "`batch` 还没有两个就绪的 Pod。"
+      - expr: resourcequotas('team').exists(q, 'requests.cpu' in q.hard && q.used['requests.cpu'] > 0)
+        unmet:
+          en: The quota counts no CPU for these Pods.
+          zh-Hant: 配額沒有計入這些 Pod 的 CPU。
+          zh-Hans: 配额没有计入这些 Pod 的 CPU。
+      - expr: resourcequotas('team').all(q, q.hard.all(name, q.used[name] <= q.hard[name]))
+        unmet:
+          en: The Pods request more than the quota allows. A quota does not remove Pods that exist already.
+          zh-Hant: Pod 的請求量超過了配額。配額不會移除已經存在的 Pod。
+          zh-Hans: Pod 的请求量超过了配额。配额不会移除已经存在的 Pod。
       hold: 2s
     hints:
     - en: Add up the requests of `batch` and of two `web` Pods. Which line of the quota do they exceed?

@@ -39,6 +39,7 @@ spec:
             image: nginx:1.26
             ports: [{containerPort: 80}]
             readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}
+            lifecycle: {preStop: {sleep: {seconds: 1}}}
   load:
   - {name: customers, target: "http://shop", rate: 10, timeout: 2s}
   steps:

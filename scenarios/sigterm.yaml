@@ -154,13 +154,20 @@ spec:
         zh-Hant: 刪除 Pod，並等它消失
         zh-Hans: 删除 Pod，并等它消失
       parts:
-      - expr: pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted)
+      - expr: pods('default', 'app=worker').exists(p, p.deleting || p.created >= step_began()) || exits('default', 'app=worker').exists(e, e.deleted)
         met: {en: the Pod was deleted, zh-Hant: Pod 已刪除, zh-Hans: Pod 已删除}
         unmet:
           en: The worker's Pod has not been deleted.
           zh-Hant: worker 的 Pod 還沒被刪除。
           zh-Hans: worker 的 Pod 还没被删除。
-      - expr: exits('default', 'app=worker').exists(e, e.deleted)
+      - expr: >-
+          pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted && e.seconds
+          >= 29)
+        unmet:
+          en: That Pod was gone before its 30 seconds were over. Go back with `undo`, and run the command as it is shown.
+          zh-Hant: 那個 Pod 不到 30 秒就消失了。用 `undo` 倒回去，再照原樣輸入指令。
+          zh-Hans: 那个 Pod 不到 30 秒就消失了。用 `undo` 倒回去，再照原样输入命令。
+      - expr: exits('default', 'app=worker').exists(e, e.deleted && e.seconds >= 29)
         unmet:
           en: The container of the deleted Pod is still running.
           zh-Hant: 被刪除的 Pod，容器還在跑。
@@ -208,6 +215,8 @@ spec:
         - 编辑 `worker-script.yaml` 并应用。
         - 用 `worker/` 构建镜像，脚本必须是 PID 1：请检查 Dockerfile 的 `ENTRYPOINT`。推送到 `registry.lab.example`，让 Deployment 改用它，并去掉 `command` 和挂载。
     unaided: true
+    # The ruler would still follow the old Pod at the moment when the new one exits cleanly.
+    picture: {show: []}
     goal:
       title:
         en: Make the worker exit cleanly on SIGTERM
@@ -231,6 +240,7 @@ spec:
           (get('Deployment', 'default', 'worker').spec.template.spec.containers[0].image.startsWith('registry.lab.example') ?
             [file('worker/run.sh')] : configmaps('default').filter(m, has(m.data) && 'run.sh' in m.data).map(m, m.data['run.sh'])
           ).exists(s, s.contains('wait') || !s.contains('sleep 25'))
+        met: {en: the trap runs at once, zh-Hant: trap 立刻執行, zh-Hans: trap 立刻执行}
         unmet:
           en: "That was luck: the job was about to end. The trap still waits for `sleep 25`."
           zh-Hant: "這次是碰巧：工作剛好快結束了。trap 仍然要等 `sleep 25`。"
@@ -340,7 +350,9 @@ spec:
     - kubectl wait --for=condition=Ready pod -l app=worker --timeout=60s
     - wait 5s
     - kubectl delete pod -l app=worker
-    detect: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds > 5)
+    detect: >-
+      exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds > 5) &&
+      !get('ConfigMap', 'default', 'worker-script').data['run.sh'].contains('wait')
     because:
       en: >-
         The trap has to wait for `sleep`, because a shell only runs traps between commands. Run `sleep` in the background and

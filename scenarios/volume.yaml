@@ -183,6 +183,11 @@ spec:
     goal:
       title: {en: Make the container restart, zh-Hant: 讓容器重新啟動, zh-Hans: 让容器重启}
       parts:
+      - expr: pods('default', 'app=uploads').exists(p, p.created < step_began())
+        unmet:
+          en: The Pod with the photos was replaced. Repeat `undo` until it is back.
+          zh-Hant: 有照片的 Pod 被替換了。重複 `undo` 直到它回來。
+          zh-Hans: 有照片的 Pod 被替换了。重复 `undo` 直到它回来。
       - expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && p.ready)
         unmet:
           en: The container has not restarted yet.
@@ -191,9 +196,9 @@ spec:
         met: {en: it has restarted, zh-Hant: 已重新啟動, zh-Hans: 已重启}
       - expr: pods('default', 'app=uploads').exists(p, p.restarts >= 1 && written('default', p.name, 'app', '/data/photo') > 0)
         unmet:
-          en: The Pod with the photos was replaced. Rewind (with `undo`) to before that.
-          zh-Hant: 有照片的那個 Pod 已經被換掉了。請用 `undo` 倒轉到那之前。
-          zh-Hans: 有照片的那个 Pod 已经被替换了。请用 `undo` 倒回到那之前。
+          en: "`/data/photo` was deleted. Repeat `undo` until it is back."
+          zh-Hant: "`/data/photo` 被刪除了。重複 `undo` 直到它回來。"
+          zh-Hans: "`/data/photo` 被删除了。重复 `undo` 直到它回来。"
     hints:
     - en: A container's main process has PID 1.
       zh-Hant: 在容器裡，第一個行程的 PID 是 1。
@@ -265,7 +270,7 @@ spec:
         zh-Hant: 刪除 Pod，並等待新的 Pod
         zh-Hans: 删除 Pod，并等待新的 Pod
       parts:
-      - expr: exits('default', 'app=uploads').exists(e, e.deleted)
+      - expr: pods('default', 'app=uploads').all(p, p.restarts == 0 || p.created >= step_began())
         unmet:
           en: The old Pod has not been deleted, or is still stopping.
           zh-Hant: 舊的 Pod 還沒被刪除，或是還在停止中。

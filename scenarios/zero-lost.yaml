@@ -162,7 +162,7 @@ spec:
         3. A purchase takes 300 ms, so some are **unfinished** at SIGTERM. This program finishes them if you set the variable
            **`DRAIN`**, for example to `25s`.
 
-        **Your task:** change the Deployment until a `rollout restart` loses nothing, from its start until ten seconds after it
+        **Your task:** change the Deployment with `kubectl edit` until a `rollout restart` loses nothing, from its start until ten seconds after it
         ends. You can try one fix at a time: the **Requests** view shows how many requests were lost after each of your actions.
       zh-Hant: |
         掉請求的原因有三種（`? t` 會顯示 Pod 的終止過程和其間掉的請求），各有一種解法：
@@ -171,7 +171,7 @@ spec:
         2. 節點還在更新規則時，**舊的** Pod 仍會收到請求。加上 **`preStop` hook**，也就是 kubelet 送出 SIGTERM 前先執行的動作，讓它等個幾秒。`docs prestop` 有範例。
         3. 一筆結帳要 300 ms，所以收到 SIGTERM 時有些**還沒做完**。設定變數 **`DRAIN`**（例如 `25s`），這個程式就會把它們做完。
 
-        **任務**：修改 Deployment，直到一次 `rollout restart` 從開始到結束後十秒都不掉請求。你可以一次試一項：**請求**畫面會顯示你每個動作之後掉了幾個請求。
+        **任務**：用 `kubectl edit` 修改 Deployment，直到一次 `rollout restart` 從開始到結束後十秒都不掉請求。你可以一次試一項：**請求**畫面會顯示你每個動作之後掉了幾個請求。
       zh-Hans: |
         丢请求的原因有三种（`? t` 会显示 Pod 的终止过程和其间丢失的请求），各有一种解法：
 
@@ -179,7 +179,7 @@ spec:
         2. 节点还在更新规则时，**旧** Pod 仍会收到请求。添加 **`preStop` 回调**（hook），即 kubelet 发出 SIGTERM 之前先执行的动作，让它等待几秒。`docs prestop` 里有示例。
         3. 一笔结账需要 300 ms，所以收到 SIGTERM 时有些**还没完成**。设置变量 **`DRAIN`**（例如 `25s`），这个程序就会把它们做完。
 
-        **任务**：修改 Deployment，直到一次 `rollout restart` 从开始到结束后十秒都不丢请求。你可以每次试一项：**请求**视图会显示你每个操作之后丢了几个请求。
+        **任务**：用 `kubectl edit` 修改 Deployment，直到一次 `rollout restart` 从开始到结束后十秒都不丢请求。你可以每次试一项：**请求**视图会显示你每个操作之后丢了几个请求。
     unaided: true
     goal:
       title:

@@ -153,3 +153,5 @@ mod wire;
 mod workloads;
 /// The learner's own machine: its shell, kubectl and the other tools.
 mod workstation;
+/// Steps of lessons, played in other ways than their texts ask for.
+mod wrong_turns;
