@@ -73,10 +73,12 @@ fn is_covered_by_chart(ui: &Ui) -> bool {
     ui.stack.view() == View::Load && panes::chart_covers_story(&context, context.body)
 }
 
-/// Starting over still plays the scenario with which the learner began.
+/// Starting over still plays the scenario with which the learner began. What comes of somebody
+/// else's attempt is not stored either, since it would take the place of the learner's own.
 pub(super) fn replace_session(ui: &mut Ui, session: Session, lab: Lab) {
     let original = ui.newer_lesson.clone().or(ui.session().map(|it| it.scenario().clone()));
-    ui.attach(session, Opening::New);
+    let opening = if ui.attempts.is_viewing { Opening::Viewed(None) } else { Opening::New };
+    ui.attach(session, opening);
     ui.newer_lesson = original;
     ui.in_session(|active| active.view_mut().lab = lab);
 }
@@ -112,6 +114,8 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
     let folder = folder.unwrap_or_else(|| locale.text("save-simulated-home"));
     let id = if is_of_failure {
         "lab-saved"
+    } else if what == Saved::Experiment && active.view().lab.draft.mistake.is_some() {
+        "draft-saved-with-mistake"
     } else if what == Saved::Experiment && has_typed_changes(active) {
         "draft-saved-without-commands"
     } else {

@@ -213,7 +213,8 @@ pub(super) fn settle(ui: &mut Ui) {
 
     // Whoever only looks, at the past or at somebody else's session, must not change it.
     let Some(active) = &ui.active else { return };
-    if ui.attempts.is_viewing || active.session.is_in_the_past() {
+    let is_editing = active.view().lab.draft.opened_with.is_some();
+    if ui.attempts.is_viewing && !is_editing || active.session.is_in_the_past() {
         return;
     }
 

@@ -1,9 +1,11 @@
 //! An experiment with a learner's keys: find it, watch it, change it, and save it.
 
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::attempts::Opening;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_lab::{Account, HarmKind, Programme};
 use podlab_scenario::{Language, Run, failure, load};
+use podlab_session::attempt::Attempt;
 
 use super::lab::{LARGE, finish_work};
 use super::learner::Learner;
@@ -70,6 +72,43 @@ fn saving_says_when_the_file_lacks_what_was_typed() {
         "wait:2s 'save' enter",
         &["The commands that you have typed are not in it."],
     );
+}
+
+fn opened(attempt: &str, opening: Opening) -> Learner {
+    let mut learner = Learner::at("sandbox", (80, 24));
+    learner.app.load(Attempt::parse("link", attempt).unwrap(), opening).unwrap();
+    while learner.app.loading_percent().is_some() {
+        learner.app.tick(0);
+    }
+    learner.app.settle();
+    learner
+}
+
+#[test]
+fn running_the_experiment_of_a_link_again_does_not_make_it_the_learners_attempt() {
+    let attempt = Learner::at("pod-shutdown", (80, 24)).session().attempt_text();
+    let mut learner = opened(&attempt, Opening::Viewed(None));
+    let sessions = learner.app.ui.sessions_opened;
+    learner.press("? a");
+    assert!(learner.app.ui.sessions_opened > sessions && learner.app.is_viewing());
+}
+
+#[test]
+fn the_mistake_in_a_file_is_still_told_after_a_reload_and_when_it_is_saved() {
+    let mut learner = Learner::at("pod-shutdown", (80, 24));
+    shows(&mut learner, "? e wait:1s '[' ctrl-s ctrl-x wait:1s", &["The file has a mistake"]);
+
+    let mut learner = opened(&learner.session().attempt_text(), Opening::Continued);
+    shows(&mut learner, "", &["The file has a mistake"]);
+    shows(&mut learner, "? s", &["has its mistake"]);
+}
+
+#[test]
+fn an_edit_that_loses_no_request_is_said_to_be_one_run_also_where_the_chart_covers_the_story() {
+    let mut learner = Learner::at("pod-shutdown", (80, 24));
+    learner.press("? e wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
+    watch_to_the_end(&mut learner);
+    shows(&mut learner, "", &["lost 0 of", "lucky"]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use podlab_cluster::workstation::HOME;
 use podlab_lab::Programme;
 use podlab_scenario::experiment::{is_stepless, text_to_edit};
 use podlab_scenario::lint::{Severity, lint};
-use podlab_scenario::load;
+use podlab_scenario::{Scenario, load};
 use podlab_session::{Input, Session};
 
 use super::pane::LabBlock;
@@ -42,13 +42,25 @@ pub fn is_editable(context: &Context<'_>) -> bool {
             .is_some_and(|it| is_stepless(it.session.scenario()) && !it.view.is_only_lesson)
 }
 
+/// `None` until the learner has opened the editor.
+pub(super) fn written(session: &Session) -> Option<String> {
+    let bytes = session.cluster().workstation().read_file(&format!("{HOME}/{FILE}"))?;
+    Some(String::from_utf8_lossy(&bytes).into_owned())
+}
+
 /// What the learner has written, or else what is being played.
 #[must_use]
 pub fn text(session: &Session) -> String {
-    match session.cluster().workstation().read_file(&format!("{HOME}/{FILE}")) {
-        Some(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
-        None => text_to_edit(session.scenario()),
+    written(session).unwrap_or_else(|| text_to_edit(session.scenario()))
+}
+
+/// That of a file which the learner has left in an attempt, and which could not be played.
+#[must_use]
+pub fn earlier_mistake(session: &Session, locale: &Locale) -> Option<Mistake> {
+    if !is_stepless(session.scenario()) {
+        return None;
     }
+    read(&written(session)?, locale).err()
 }
 
 pub fn write(session: &mut Session, text: String) {
@@ -61,18 +73,7 @@ pub fn write(session: &mut Session, text: String) {
 /// The first mistake in it.
 pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
     let text = text(old);
-    let scenario = load(FILE, &text).map_err(|it| Mistake {
-        line: Some(it.line),
-        message: it.message,
-        hint: it.hint,
-    })?;
-    if !is_stepless(&scenario) {
-        return Err(Mistake { line: None, message: locale.text("draft-is-lesson"), hint: None });
-    }
-    if let Some(it) = lint(&scenario).into_iter().find(|it| it.severity == Severity::Error) {
-        return Err(Mistake { line: Some(it.line), message: it.message, hint: it.hint });
-    }
-
+    let scenario = read(&text, locale)?;
     let mut new = Session::open(Arc::new(scenario), old.cluster().seed().0).map_err(|error| {
         // The refusal of an object has its place only in its text.
         let message = error.to_string();
@@ -83,6 +84,21 @@ pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
     new.pace_mut().set_speed(old.pace().speed());
     write(&mut new, text);
     Ok(new)
+}
+
+fn read(text: &str, locale: &Locale) -> Result<Scenario, Mistake> {
+    let scenario = load(FILE, text).map_err(|it| Mistake {
+        line: Some(it.line),
+        message: it.message,
+        hint: it.hint,
+    })?;
+    if !is_stepless(&scenario) {
+        return Err(Mistake { line: None, message: locale.text("draft-is-lesson"), hint: None });
+    }
+    if let Some(it) = lint(&scenario).into_iter().find(|it| it.severity == Severity::Error) {
+        return Err(Mistake { line: Some(it.line), message: it.message, hint: it.hint });
+    }
+    Ok(scenario)
 }
 
 impl Mistake {

@@ -5,6 +5,7 @@ use podlab_lab::{Account, Programme};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::programme::may_be_luck;
 use super::report::Sentence;
 use super::sections::Section;
 use super::table::Table;
@@ -103,8 +104,14 @@ impl Lanes {
                 &[set_up("lanes-last-run", before), set_up("lanes-this-run", programme)],
             )
         });
+
+        // In a terminal, this view may cover the story that has the warning.
+        let mut headline = results::headline(locale, programme);
+        if !context.is_on_page() && context.active.is_some_and(|it| may_be_luck(it, programme)) {
+            headline.push(Sentence::new(context.text("experiment-is-one-run"), Meaning::Muted));
+        }
         Self {
-            headline: results::headline(locale, programme),
+            headline,
             comparison,
             chart,
             table: closing::table(programme, locale),

@@ -94,7 +94,8 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
         let recording = programme.recording();
         if recording.requests_in(recording.period()).lost > 0 {
             blocks.push(LabBlock::say(context.text("experiment-has-suggestions"), Meaning::Muted));
-        } else if active.view.lab.draft.last_run.is_some() {
+        }
+        if may_be_luck(active, programme) {
             blocks.push(LabBlock::say(context.text("experiment-is-one-run"), Meaning::Muted));
         }
     }
@@ -141,6 +142,12 @@ fn state(context: &Context<'_>, item: &Item) -> String {
         Some(false) => format!("{cost} {}", context.symbols.symbol(Meaning::Bad)),
         None => cost,
     }
+}
+
+/// Whether an edited experiment has lost nothing in the one run that the app plays of it.
+pub(super) fn may_be_luck(active: &ActiveSession, programme: &Programme) -> bool {
+    let requests = programme.recording().requests_in(programme.recording().period());
+    requests.sent > 0 && requests.lost == 0 && draft::written(&active.session).is_some()
 }
 
 fn offers(context: &Context<'_>, active: &ActiveSession, programme: &Programme) -> Vec<Offer> {

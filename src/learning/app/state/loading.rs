@@ -9,6 +9,7 @@ use podlab_session::Session;
 use podlab_session::attempt::{Replay, advance_watched, scenario_hash, unverified_result};
 
 use super::attempts::Opening;
+use crate::lab::draft;
 use crate::lab::state::Lab;
 use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
@@ -113,7 +114,10 @@ impl Loading {
         if (diverged.is_some() || unverified.is_some()) && opening == Opening::Continued {
             opening = Opening::New;
         }
-        Loaded { session, lab: Lab::resumed(follower), opening, newer, message }
+
+        let mut lab = Lab::resumed(follower);
+        lab.draft.mistake = draft::earlier_mistake(&session, locale);
+        Loaded { session, lab, opening, newer, message }
     }
 }
 
