@@ -39,4 +39,6 @@ fn a_seat_has_finished_an_experiment_when_it_has_watched_it() {
     room.until(|apps| !apps[seat].has_unsent_inputs());
     let results = room.server.page("Results", "results.csv");
     assert!(results.contains("Ada,pod-shutdown,true"), "{results}");
+    let page = room.server.page("Results", "");
+    assert!(page.contains("Ada") && !page.contains("Average"), "{page}");
 }

@@ -114,13 +114,18 @@ fn figures(report: &Report, language: Language) -> String {
         count => format!("<div><dt>{}<dd>{count}</div>", ABSENT.get(language)),
     };
 
-    let mut html = format!(
-        "<dl><div><dt>{}<dd>{}</div>{absent}<div><dt>{}<dd>{passed}</div><div><dt>{}<dd>{average} %</div></dl>",
-        PEOPLE.get(language),
-        people.len(),
-        PASSED.get(language),
-        AVERAGE.get(language),
-    );
+    let mut html =
+        format!("<dl><div><dt>{}<dd>{}</div>{absent}", PEOPLE.get(language), people.len());
+    // Nobody passes or fails a class that only watches experiments.
+    if report.lessons.iter().any(|lesson| lesson.points_max > 0) {
+        html += &format!(
+            "<div><dt>{}<dd>{passed}</div><div><dt>{}<dd>{average} %</div>",
+            PASSED.get(language),
+            AVERAGE.get(language),
+        );
+    }
+    html += "</dl>";
+
     let behind = people.iter().filter(|person| person.is_behind()).count();
     if behind > 0 {
         html += &format!("<p><em>{} {behind}</em></p>", BEHIND.get(language));
@@ -254,9 +259,9 @@ fn person_row(report: &Report, person: &Person, shown: usize, language: Language
     for (lesson, cell) in report.lessons[..shown].iter().zip(&person.cells) {
         let is_solved = cell.grade.as_ref().is_some_and(|grade| grade.solved);
         cells.push(match cell.score(lesson) {
-            Some(score) if score.points_max == 0 && is_solved => "✔".to_owned(),
-            Some(score) => score.points.to_string(),
-            None => "–".to_owned(),
+            Some(score) if score.points_max > 0 => score.points.to_string(),
+            Some(_) if is_solved => "✔".to_owned(),
+            _ => "–".to_owned(),
         });
     }
 
