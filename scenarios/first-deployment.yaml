@@ -372,9 +372,9 @@ spec:
     - en: Compare it with `cat shop.yaml`. If `apply` refuses the file, its message names the field.
       zh-Hant: 和 `cat shop.yaml` 比較看看。如果 `apply` 拒絕這個檔案，訊息會指出是哪個欄位。
       zh-Hans: 和 `cat shop.yaml` 对比一下。如果 `apply` 拒绝这个文件，消息会指出是哪个字段。
-    - en: The gaps are `2`, `stock` and `stock`.
-      zh-Hant: 三個空白處依序是 `2`、`stock` 和 `stock`。
-      zh-Hans: 三处空白依次是 `2`、`stock` 和 `stock`。
+    - en: The gaps are `2`, `stock` and `stock`. If you have applied another selector, delete that Deployment first.
+      zh-Hant: 三個空白處依序是 `2`、`stock` 和 `stock`。如果已經套用了別的選擇器，請先刪除那個 Deployment。
+      zh-Hans: 三处空白依次是 `2`、`stock` 和 `stock`。如果已经应用了别的选择器，请先删除那个 Deployment。
     - en: Run `kubectl apply -f stock.yaml`, then `kubectl delete pod stock`.
       zh-Hant: 執行 `kubectl apply -f stock.yaml`，再執行 `kubectl delete pod stock`。
       zh-Hans: 执行 `kubectl apply -f stock.yaml`，再执行 `kubectl delete pod stock`。
@@ -440,9 +440,9 @@ spec:
           zh-Hans: 被删除的 Pod 不会回来。补上的是另一个 Pod，有自己的名称和地址。
       answer: 0
       because:
-        en: The Deployment wanted three Pods and had two, so it made a new one from the template. To remove an application, delete its Deployment.
-        zh-Hant: Deployment 要三個 Pod，卻只剩兩個，於是依範本建立了新的。要移除應用程式，得刪除它的 Deployment。
-        zh-Hans: Deployment 要三个 Pod，却只剩两个，于是按模板创建了新的。要移除应用，得删除它的 Deployment。
+        en: The Deployment wants three Pods, so it replaces each deleted one from the template. To remove an application, delete its Deployment.
+        zh-Hant: Deployment 要三個 Pod，所以每少一個，就依範本補一個新的。要移除應用程式，得刪除它的 Deployment。
+        zh-Hans: Deployment 要三个 Pod，所以每少一个，就按模板补一个新的。要移除应用，得删除它的 Deployment。
     goal:
       title:
         en: Delete one Pod of the shop, and watch
@@ -535,7 +535,9 @@ spec:
           en: The Deployment `reviews` doesn't have exactly 1 running Pod yet.
           zh-Hant: Deployment `reviews` 執行中的 Pod 還不是剛好 1 個。
           zh-Hans: Deployment `reviews` 运行中的 Pod 还不是正好 1 个。
-      - script: kubectl get -f reviews.yaml -o name | grep -qx deployment.apps/reviews
+      - script: |
+          kubectl get -f reviews.yaml -o name | grep -qx deployment.apps/reviews || exit 1
+          kubectl create -f reviews.yaml --dry-run=client -o jsonpath='{.spec.replicas} {..image}{"\n"}' | grep -Eq '^1? .*podlab/reviews:1'
         met:
           en: file describes it
           zh-Hant: 與檔案相符

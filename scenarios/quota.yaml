@@ -111,10 +111,10 @@ spec:
           zh-Hans: 命令成功，第三个 Pod 是 Pending
         reply:
           en: >-
-            That happens when no node has room. A quota is checked earlier, before the Pod exists, so the list has only two
-            Pods.
-          zh-Hant: 節點沒有空間時才會這樣。配額檢查得更早，那時 Pod 還不存在，所以列出來的只有兩個 Pod。
-          zh-Hans: 节点没有空间时才会这样。配额检查得更早，那时 Pod 还不存在，所以列表里只有两个 Pod。
+            That happens when no node has room. A quota is checked earlier, before the Pod exists, so a full one leaves only
+            two Pods in the list.
+          zh-Hant: 節點沒有空間時才會這樣。配額檢查得更早，那時 Pod 還不存在，所以配額用滿時，列出來的只有兩個 Pod。
+          zh-Hans: 节点没有空间时才会这样。配额检查得更早，那时 Pod 还不存在，所以配额用满时，列表里只有两个 Pod。
       - en: The command succeeds, and no third Pod appears
         zh-Hant: 指令成功，但沒有第三個 Pod
         zh-Hans: 命令成功，但没有第三个 Pod

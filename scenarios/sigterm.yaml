@@ -162,12 +162,12 @@ spec:
           zh-Hans: worker 的 Pod 还没被删除。
       - expr: >-
           pods('default', 'app=worker').exists(p, p.deleting) || exits('default', 'app=worker').exists(e, e.deleted && e.seconds
-          >= 29)
+          >= 29 && e.seconds <= 32)
         unmet:
-          en: That Pod was gone before its 30 seconds were over. Go back with `undo`, and run the command as it is shown.
-          zh-Hant: 那個 Pod 不到 30 秒就消失了。用 `undo` 倒回去，再照原樣輸入指令。
-          zh-Hans: 那个 Pod 不到 30 秒就消失了。用 `undo` 倒回去，再照原样输入命令。
-      - expr: exits('default', 'app=worker').exists(e, e.deleted && e.seconds >= 29)
+          en: That Pod did not get the usual 30 seconds. Go back with `undo`, and run the command as it is shown.
+          zh-Hant: 那個 Pod 得到的不是平常的 30 秒。用 `undo` 倒回去，再照原樣輸入指令。
+          zh-Hans: 那个 Pod 得到的不是平常的 30 秒。用 `undo` 倒回去，再照原样输入命令。
+      - expr: exits('default', 'app=worker').exists(e, e.deleted && e.seconds >= 29 && e.seconds <= 32)
         unmet:
           en: The container of the deleted Pod is still running.
           zh-Hant: 被刪除的 Pod，容器還在跑。

@@ -321,12 +321,12 @@ spec:
         met: {en: a claim exists, zh-Hant: PVC 已存在, zh-Hans: PVC 已存在}
       - expr: >-
           [get('Deployment', 'default', 'uploads').spec.template.spec].exists(s, s.volumes.exists(v,
-            has(v.persistentVolumeClaim) && s.containers[0].volumeMounts.exists(m, m.name == v.name &&
-            m.mountPath in ['/data', '/data/'])))
+            has(v.persistentVolumeClaim) && exists('PersistentVolumeClaim', 'default', v.persistentVolumeClaim.claimName) &&
+            s.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ['/data', '/data/'])))
         unmet:
-          en: The Deployment does not mount a claim at `/data`.
-          zh-Hant: Deployment 沒有把 PVC 掛載到 `/data`。
-          zh-Hans: Deployment 没有把 PVC 挂载到 `/data`。
+          en: The Deployment does not mount an existing claim at `/data`.
+          zh-Hant: Deployment 沒有把已存在的 PVC 掛載到 `/data`。
+          zh-Hans: Deployment 没有把已存在的 PVC 挂载到 `/data`。
         met: {en: claim mounted at /data, zh-Hant: PVC 掛在 /data, zh-Hans: PVC 挂在 /data}
       - expr: >-
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,

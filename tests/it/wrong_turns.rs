@@ -46,6 +46,12 @@ fn a_wrong_turn_does_not_finish_its_step() {
         ("evicted", 2, "kubectl set resources deployment reports --requests=memory=600M; wait 3m"),
         ("pending-cpu", 2, "kubectl set resources deployment web --requests=cpu=250"),
         ("pending-cpu", 2, "kubectl set resources deployment web --requests=cpu=0"),
+        ("sigterm", 1, "kubectl delete pod -l app=worker --grace-period=60"),
+        (
+            "first-deployment",
+            5,
+            "kubectl create deployment reviews --image=podlab/reviews:1; sed s/stock/reviews/ stock.yaml > reviews.yaml",
+        ),
         // Haste.
         ("sigterm", 1, "kubectl delete pod -l app=worker --now"),
         ("sigterm", 1, "kubectl delete pod -l app=worker --force"),
@@ -105,6 +111,11 @@ fn an_unusual_way_to_the_same_result_does() {
     for (lesson, step, commands) in [
         ("first-pod", 5, "kubectl delete pod spare --force"),
         ("first-deployment", 4, "kubectl delete pod -l app=shop --force"),
+        (
+            "first-deployment",
+            5,
+            "kubectl create deployment reviews --image=podlab/reviews:1 -o yaml > reviews.yaml",
+        ),
         ("first-volume", 2, "kubectl rollout restart deployment redis"),
         ("first-config", 4, "kubectl rollout restart deployment shop"),
         ("volume", 3, "kubectl delete pod -l app=uploads --force"),

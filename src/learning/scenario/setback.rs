@@ -61,13 +61,23 @@ impl Setback {
     }
 
     fn of_deletion(lesson: &Lesson) -> Option<Self> {
-        let is_open = lesson.steps.get(lesson.shown)?.goal == GoalState::Open;
-        let step = lesson.step().filter(|_| is_open)?;
-
-        let mut deletions = lesson.deletions.found.iter();
-        let first = deletions.find(|it| it.step == lesson.current || it.thing.is_named_in(step))?;
+        let first = *deletions(lesson).first()?;
         Some(Self { at: first.at, harm: Harm::Deleted(first.thing.clone()) })
     }
+}
+
+/// All that was deleted and matters in the present step, the oldest first.
+#[must_use]
+pub fn deleted(lesson: &Lesson) -> Vec<&Thing> {
+    deletions(lesson).into_iter().map(|it| &it.thing).collect()
+}
+
+fn deletions(lesson: &Lesson) -> Vec<&Deletion> {
+    let is_open = lesson.steps.get(lesson.shown).is_some_and(|it| it.goal == GoalState::Open);
+    let Some(step) = lesson.step().filter(|_| is_open) else { return Vec::new() };
+
+    let all = lesson.deletions.found.iter();
+    all.filter(|it| it.step == lesson.current || it.thing.is_named_in(step)).collect()
 }
 
 impl Thing {

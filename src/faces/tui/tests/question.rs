@@ -154,3 +154,16 @@ fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_ste
         "{screen}"
     );
 }
+
+#[test]
+fn the_answer_is_not_told_beside_a_trial_that_lacks_its_scene() {
+    let mut learner = Learner::at("quota", (120, 50));
+    learner.press("'1' enter");
+    learner.run("kubectl create namespace trial");
+    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial");
+    learner.run("kubectl scale deployment hello --replicas=3 -n trial");
+    assert!(learner.press("wait:2s").contains("Your guess is noted"));
+
+    learner.run("kubectl create quota small --namespace=trial --hard=pods=2");
+    assert!(!learner.press("wait:2s").contains("Your guess is noted"));
+}

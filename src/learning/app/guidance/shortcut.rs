@@ -2,7 +2,7 @@
 //! is only waiting.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::setback::{Harm, Setback, Thing};
+use podlab_scenario::setback::{Harm, Setback, Thing, deleted};
 use podlab_session::undo::{self, Reach, Undone};
 
 use super::instruction;
@@ -45,12 +45,17 @@ pub fn setback(context: &Context<'_>) -> Option<Setback> {
 /// What was deleted, and how to get it back.
 #[must_use]
 pub fn deletion(context: &Context<'_>) -> Option<String> {
-    let name = match setback(context)?.harm {
-        Harm::Deleted(Thing::Object(key)) => format!("{} {}", key.kind.name(), key.name),
-        Harm::Deleted(Thing::File(path)) => path,
-        Harm::GoalLost | Harm::TimeUp(_) => return None,
+    let Harm::Deleted(first) = setback(context)?.harm else { return None };
+    let name = |thing: &Thing| match thing {
+        Thing::Object(key) => format!("{} {}", key.kind.name(), key.name),
+        Thing::File(path) => path.clone(),
     };
-    Some(context.sentence("lesson-do-deleted", &[("name", &name)]))
+
+    // The last one is the likeliest to be in the learner's way.
+    Some(match deleted(context.session()?.lesson())[..] {
+        [_, .., last] => context.sentence("lesson-do-deleted-several", &[("name", &name(last))]),
+        _ => context.sentence("lesson-do-deleted", &[("name", &name(&first))]),
+    })
 }
 
 /// Returns what to say.

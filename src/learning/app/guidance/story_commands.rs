@@ -120,6 +120,16 @@ pub(super) fn is_untried(context: &Context<'_>, step: &Step) -> bool {
     }
 
     let scene = commands_in(&[text_of(&text.opening())]);
+    // Without its scene the trial has another result, as when a quota is in the wrong namespace.
+    let is_done = |command: &StoryCommand| {
+        let mut successes = entered.iter().filter(|it| !it.has_failed);
+        successes
+            .any(|it| is_entered_as(&command.line, &it.line) || has_names_of(command, &it.line))
+    };
+    if !scene.iter().filter(|it| !only_looks(&it.line)).all(is_done) {
+        return true;
+    }
+
     // A slip in a command of the scene, such as a missing namespace, is no trial either.
     let has_verb = |commands: &[StoryCommand], line: &str| {
         commands
@@ -131,6 +141,12 @@ pub(super) fn is_untried(context: &Context<'_>, step: &Step) -> bool {
             || has_verb(&scene, line) && !has_verb(&trial, line)
     };
     entered.iter().all(|it| it.has_failed || sets_scene(&it.line) || only_looks(&it.line))
+}
+
+/// Whether a line has the words that follow `kubectl VERB KIND` in a command, apart from its flags.
+fn has_names_of(command: &StoryCommand, line: &str) -> bool {
+    let mut names = command.line.split_whitespace().skip(3).filter(|it| !it.starts_with('-'));
+    names.all(|name| line.split([' ', '=', '/']).any(|word| word == name))
 }
 
 pub(super) fn is_meant_to_fail(context: &Context<'_>, line: &str) -> bool {
