@@ -122,15 +122,23 @@ pub(super) fn pane(
     };
     let mut body = Rect { y: inside.y + head, height: inside.height - head - below, ..inside };
     let mut rows = setter.rows(&pane.blocks);
-    if rows.len() > body.height.into()
-        && rows.iter().filter(|row| row.is_cause).count() * 4 <= body.height.into()
-    {
+    let cause_rows = rows.iter().filter(|row| row.is_cause).count();
+    let pins_cause =
+        rows.len() > body.height.into() && (1..=usize::from(body.height / 4)).contains(&cause_rows);
+    if pins_cause {
         for row in rows.extract_if(.., |row| row.is_cause) {
             row.paint(Rect { height: 1, ..body }, buffer, hits);
             body = Rect { y: body.y + 1, height: body.height - 1, ..body };
         }
     }
-    let top = scroll.top(&rows, body.height.into());
+
+    // Without a sign of the gap, the cause would run on into the middle of a later sentence.
+    let top = scroll.top(&rows, usize::from(body.height) - usize::from(pins_cause));
+    if pins_cause && top > 0 {
+        let gap = format!("{:CLOCK_COLUMNS$}{}", "", context.theme.ellipsis());
+        text::put(buffer, body, 0, &context.line(gap, Meaning::Muted));
+        body = Rect { y: body.y + 1, height: body.height - 1, ..body };
+    }
     scroll::bar(
         buffer,
         Rect { y: body.y, height: body.height, ..ground },
