@@ -576,7 +576,7 @@
       zh-Hant: 自動擴縮器
       zh-Hans: 自动扩缩器
     needs: [scalable, metrics]
-    run: ["kubectl autoscale ${workload} --min=${replicas} --max=${atLeastThree} --cpu=50%"]
+    run: ["kubectl autoscale ${workload} --min=${replicas} --max=${twoMore} --cpu=50%"]
   lesson: spike
 
 - name: metrics-down
@@ -600,7 +600,7 @@
       spec:
         scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: "${name}"}
         minReplicas: ${replicas}
-        maxReplicas: ${atLeastThree}
+        maxReplicas: ${twoMore}
         targetCPUUtilizationPercentage: 50
   run: [kubectl -n kube-system scale deployment/metrics-server --replicas=0, *crowd]
   undo:
@@ -614,7 +614,7 @@
       zh-Hant: 20 秒後手動擴充
       zh-Hans: 20 秒后手动扩容
     after: 20s
-    run: ["kubectl scale ${workload} --replicas=${atLeastThree}"]
+    run: ["kubectl scale ${workload} --replicas=${twoMore}"]
   lesson: hpa
 
 - name: database-down
@@ -784,7 +784,7 @@
     en: A disk is on a dead node
     zh-Hant: 磁碟在故障的節點上
     zh-Hans: 磁盘在故障的节点上
-  words: [Multi-Attach, StatefulSet, database, out-of-service, Terminating, ContainerCreating]
+  words: [Multi-Attach, StatefulSet, database, out-of-service, Terminating, ContainerCreating, volume]
   target: claim
   say:
     en: ${node} loses power while ${name} uses the claim ${claim} there.
@@ -822,7 +822,7 @@
     en: Data in an emptyDir is lost
     zh-Hant: emptyDir 裡的資料遺失
     zh-Hans: emptyDir 里的数据丢失
-  words: [data, emptyDir, ephemeral, file]
+  words: [data, emptyDir, ephemeral, file, volume]
   say:
     en: ${name} saves a file in an emptyDir, and then its Pod is replaced.
     zh-Hant: ${name} 把檔案存進 emptyDir，接著它的 Pod 被替換。
@@ -860,7 +860,7 @@
     en: A claim is deleted
     zh-Hant: PVC 被刪除
     zh-Hans: PVC 被删除
-  words: [pvc, Retain, reclaim, data, finalizer]
+  words: [pvc, Retain, reclaim, data, finalizer, volume]
   target: claim
   say:
     en: The claim ${claim} is deleted, and ten seconds later the Pod that uses it.
@@ -954,7 +954,7 @@
     en: A default limit is too small
     zh-Hant: 預設上限太小
     zh-Hans: 默认上限太小
-  words: [LimitRange, OOMKilled, memory]
+  words: [LimitRange, OOMKilled, memory, quota]
   say:
     en: A LimitRange gives new containers a memory limit of ${tooLittleMemory}, and ${name} is restarted.
     zh-Hant: LimitRange 把新容器的記憶體上限設為 ${tooLittleMemory}，接著 ${name} 重新啟動。
@@ -984,7 +984,7 @@
     en: A CPU limit is too low
     zh-Hant: CPU 上限太低
     zh-Hans: CPU 上限太低
-  words: [throttled, throttling, cpu, limit, slow, "503", 節流, 限流]
+  words: [throttled, throttling, cpu, limit, slow, "503", 節流, 限流, quota]
   say:
     en: ${name} gets a CPU limit of 30m. Work beyond it is not killed, but has to wait.
     zh-Hant: ${name} 的 CPU 上限被設為 30m。超出的工作不會被終止，但必須等待。

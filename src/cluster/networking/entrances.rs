@@ -41,8 +41,9 @@ impl Networking {
         self.entrances.get(&load.host)
     }
 
-    /// `None` if its Service is gone, or is headless and has no ready Pod.
-    pub(crate) fn address_of_entrance(&self, host: &str) -> Option<IpAddr> {
+    /// `None` if its Service is gone, or is headless and has no ready Pod. The requests for a headless
+    /// one go to its Pods in turn.
+    pub(crate) fn address_of_entrance(&self, host: &str, request: u64) -> Option<IpAddr> {
         let key = &self.entrances.get(host)?.service;
         let version = self.services.table().newest(&(key.namespace.clone(), key.name.clone()))?;
         let service = version.service.as_deref()?;
@@ -57,8 +58,13 @@ impl Networking {
             (Some(balancer), None) if balancer.ip.is_some() => &balancer.ip,
             _ => &spec.cluster_ip,
         };
-        let first_pod = || Some(version.endpoints.iter().find(|it| it.is_ready)?.ip);
-        address.as_deref()?.parse().ok().or_else(first_pod)
+        if let Ok(address) = address.as_deref()?.parse() {
+            return Some(address);
+        }
+
+        let ready = || version.endpoints.iter().filter(|it| it.is_ready);
+        let turn = request.checked_rem(ready().count() as u64)?;
+        Some(ready().nth(turn as usize)?.ip)
     }
 }
 

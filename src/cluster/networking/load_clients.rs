@@ -96,7 +96,7 @@ impl LoadClients {
         }
         if sender.ip == Some(VISITOR_IP) {
             let delay = traffic.networking.fabric.base_latency();
-            return match traffic.networking.address_of_entrance(&spec.host) {
+            return match traffic.networking.address_of_entrance(&spec.host, number) {
                 Some(ip) => self.connect(index, number, ip, traffic),
                 None => traffic.send_result(origin, OutgoingResult::Refused, delay),
             };

@@ -206,7 +206,7 @@ impl<'a> Prober<'a> {
         }
 
         if self.sender.ip == Some(VISITOR_IP) {
-            return self.cluster.networking.address_of_entrance(host);
+            return self.cluster.networking.address_of_entrance(host, 0);
         }
         if self.dns.is_none() {
             let router = self.cluster.router();

@@ -115,6 +115,23 @@ pub fn with_all_visitors(cluster: &Cluster, path: Option<&str>) -> Cluster {
     copy
 }
 
+/// The same for the node of a workload. Its neighbours fail with it, so their visitors come too.
+#[must_use]
+pub fn with_visitors_of_node(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
+    let mut copy = with_all_visitors(cluster, path);
+    if cluster.loads().is_empty()
+        && let Some((workload, service)) = site.focus().zip(site.service_key())
+        && Recorder::new(&copy).unreached(&copy).contains(&workload)
+    {
+        let front = visitors::front_of(cluster, &service);
+        let mut loads = copy.loads().iter();
+        if !loads.any(|it| visitors::service_of(&copy, &it.spec).as_ref() == Some(&front)) {
+            visitors::send_to(&mut copy, &[front], path);
+        }
+    }
+    copy
+}
+
 /// The same failure of the same node, with the protections of the workload that it has hit hardest.
 /// `None` if that is the plan's own.
 #[must_use]

@@ -208,3 +208,45 @@ fn the_visitors_of_two_paths_of_an_ingress_each_reach_all_their_pods() {
         &["through ingress/api", "`/api` 100 of"],
     );
 }
+
+#[slow]
+#[test]
+fn errors_of_the_front_belong_to_the_entry_that_has_just_taken_its_database() {
+    let file = notes("{}", "break: sigterm, target: db}\n  - {at: 40s, break: rollout, target: db");
+    let probe = "readinessProbe: {tcpSocket: {port: 5432}, initialDelaySeconds: 8}";
+    let file = file.replace("postgres:16", &format!("postgres:16\n        {probe}"));
+    let (_, output) = podlab(folder_with("a.yaml", &file).path(), "run a.yaml -o json");
+    let report: serde_json::Value = output.lines().last().unwrap().parse().unwrap();
+    let [first, second] = [0, 1].map(|index| &report["failures"][index]);
+    assert!(first["secondsToRecover"].as_u64() < Some(30), "{first}");
+    assert!(second["requestsLost"].as_u64() > Some(0), "{second}");
+}
+
+#[slow]
+#[test]
+fn the_visitors_of_a_headless_service_reach_all_its_pods() {
+    let file =
+        case("one-master-dns").replace("spec: {selector", "spec: {clusterIP: None, selector");
+    for node in ["node/node-1", "node/node-2"] {
+        let text = tells(&format!("break node-down {node} -o json --in"), &file, 0, &[]);
+        let report: serde_json::Value = text.parse().unwrap();
+        let lost = report["requestsLost"].as_u64().unwrap();
+        assert!((200..350).contains(&lost), "{lost} with {node}");
+    }
+}
+
+#[slow]
+#[test]
+fn the_node_of_a_worker_takes_its_neighbours_along_and_the_conclusion_names_them() {
+    let file = case("database-that-nobody-calls") + "---\n" + &case("worker-with-one-replica");
+    let file = &file[file.find("---").unwrap()..].replace(
+        "      containers:",
+        "      nodeSelector: {kubernetes.io/hostname: node-2}\n      containers:",
+    );
+    tells(
+        "break drain mailer --from",
+        file,
+        0,
+        &["Visitors have lost", "also takes down db, notes"],
+    );
+}

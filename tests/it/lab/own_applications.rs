@@ -230,5 +230,13 @@ fn the_protections_against_a_dead_node_are_those_of_the_workload_that_it_hits_ha
     let shop = deployment("shop", "replicas: 1", "image: nginx")
         .replace("{containers:", "{nodeSelector: {kubernetes.io/hostname: node-2}, containers:");
     let output = broken("node-down node/node-2 --from", &format!("{api}---\n{shop}"));
-    assert!(output.contains("all rows count shop alone"), "{output}");
+    assert!(output.contains(", shop alone"), "{output}");
+}
+
+#[slow]
+#[test]
+fn one_of_several_replicas_is_not_said_to_lose_all_data() {
+    let output = broken("sigterm --from", &deployment("db", "replicas: 2", "image: redis:8"));
+    assert!(output.contains("A Pod of db has lost its data."), "{output}");
+    assert!(!output.contains("is lost.") && !output.contains("To keep its data"), "{output}");
 }

@@ -39,6 +39,9 @@ pub(super) fn print(
             .is_none_or(|it| find_object(&stage.cluster, it).is_ok_and(|it| it.kind == Kind::Node));
     let cluster = if is_of_node || matches!(failure.target, Target::Master | Target::Cluster) {
         production::with_all_visitors(&stage.cluster, args.path.as_deref())
+    } else if failure.target == Target::Node {
+        let site = site_of(failure, &stage.cluster, target)?;
+        production::with_visitors_of_node(&stage.cluster, &site, args.path.as_deref())
     } else {
         let site = site_of(failure, &stage.cluster, target)?;
         production::with_visitors(&stage.cluster, &site, args.path.as_deref())

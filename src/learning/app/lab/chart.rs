@@ -44,20 +44,21 @@ impl Chart {
         let unchanged =
             if plan.repeat.is_some() { "lab-no-further-change" } else { "lab-unchanged" };
         let mut first = Bar::of(locale, locale.text(unchanged), comparison, None);
+        let mut measure = locale.text(measure(comparison.cost()));
         if let Some(workload) = comparison.sole_workload() {
-            let alone = locale.sentence("lab-note-alone", &[("name", &workload.name)]);
-            first.note = format!("{} {alone}", first.note).trim_start().to_owned();
+            let values = [("measure", &*measure), ("name", &workload.name)];
+            measure = locale.sentence("lab-by-one-workload", &values);
         }
-        if comparison.is_faster_than_account() && first.note.is_empty() {
+
+        // These notes say why the first row differs from the account, unless the heading does.
+        let needs_note = first.note.is_empty() && comparison.sole_workload().is_none();
+        let own = comparison.range(std::slice::from_ref(&comparison.baseline)).most;
+        let Range { least, most } = comparison.range(comparison.reference());
+        if needs_note && comparison.is_faster_than_account() {
             first.note = locale.text("lab-note-cached");
-        }
-        let (own, range) = (
-            comparison.range(std::slice::from_ref(&comparison.baseline)).most,
-            comparison.range(comparison.reference()),
-        );
-        if !(range.least..=range.most).contains(&own)
+        } else if needs_note
             && comparison.cost() == Cost::Requests
-            && first.note.is_empty()
+            && !(least..=most).contains(&own)
         {
             first.note = locale.text("lab-note-other-instants");
         }
@@ -77,12 +78,18 @@ impl Chart {
         let conclusion = comparison.conclusion();
         let mut last = conclusion.map(|it| conclude(locale, plan, it));
         if let (Some(last), Some(workload)) = (&mut last, comparison.sole_workload()) {
-            last.text = locale
-                .sentence("lab-end-alone", &[("first", &last.text), ("name", &workload.name)]);
+            let names = Vec::from_iter(comparison.neighbours().iter().map(|it| &*it.name));
+            let id = if names.is_empty() { "lab-end-alone" } else { "lab-end-neighbours" };
+            let others = names.join(&locale.text("end-separator"));
+            let values = [("first", &*last.text), ("name", &workload.name), ("others", &others)];
+            last.text = locale.sentence(id, &values);
+            if !names.is_empty() && last.meaning == Meaning::Good {
+                last.meaning = Meaning::Warning;
+            }
         }
         Self {
             heading: locale.text("lab-same-with"),
-            measure: locale.text(measure(comparison.cost())),
+            measure,
             bars: [first].into_iter().chain(others).collect(),
             conclusion: last,
             is_needless: matches!(conclusion, Some(Conclusion::Harmless))
@@ -202,7 +209,7 @@ fn note(
             locale.with("lab-note-exit", &[("code", stop.code.into())])
         }
         Cost::Recovery | Cost::Check | Cost::Api if outcome.requests_lost.own > 0 => {
-            locale.sentence("lab-note-lost", &[("lost", &count(outcome.requests_lost.own))])
+            locale.sentence("lab-note-also-lost", &[("lost", &count(outcome.requests_lost.own))])
         }
         // The figure of a cure is mostly its own delay.
         _ if let Some((delay, recovery)) =
@@ -230,6 +237,7 @@ fn conclude(locale: &Locale, plan: &Plan, conclusion: Conclusion<'_>) -> Sentenc
         Conclusion::Harmless => ("lab-end-harmless", None, Meaning::Text),
         Conclusion::Prevents(it) => ("lab-end-prevents", Some(it), Meaning::Good),
         Conclusion::Shields(it) => ("lab-end-shields", Some(it), Meaning::Good),
+        Conclusion::Ends(it) => ("lab-end-ends", Some(it), Meaning::Text),
         Conclusion::HelpsMost(it) => ("lab-end-helps-most", Some(it), Meaning::Text),
         Conclusion::OnlyCures(it) => ("lab-end-only-cures", Some(it), Meaning::Text),
         Conclusion::LosesData => ("lab-end-loses-data", None, Meaning::Bad),

@@ -175,10 +175,17 @@ fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentenc
     }
     let mut notable = harms::notable(outcome);
     for harm in notable.by_ref().take(HARMS_MAX) {
-        say(
-            harms::sentence(locale, harm),
-            if harm.kind.is_damage() { Meaning::Bad } else { Meaning::Warning },
-        );
+        if harm.kind == HarmKind::DataLost
+            && let Some(plan) = plan.filter(|it| it.site.replicas() > Some(1))
+            && let Some(workload) = &account.focus
+            && (harm.object == account.focus || harm.object == plan.target)
+        {
+            let values = [("name", &*workload.name)];
+            say(locale.sentence("lab-data-may-have-copies", &values), Meaning::Warning);
+        } else {
+            let meaning = if harm.kind.is_damage() { Meaning::Bad } else { Meaning::Warning };
+            say(harms::sentence(locale, harm), meaning);
+        }
     }
     if let more @ 1.. = notable.count() {
         say(locale.with("lab-more-harms", &[("count", more.into())]), Meaning::Warning);
@@ -189,13 +196,6 @@ fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentenc
         && plan.is_some_and(|it| it.failure.cost == Cost::Stopping)
     {
         say(locale.sentence("lab-stopped", &[("time", &time(locale, stop.took))]), Meaning::Good);
-    }
-    let is_own_data_lost = outcome.harms.iter().any(|it| {
-        it.kind == HarmKind::DataLost
-            && (it.object == account.focus || plan.is_some_and(|plan| plan.target == it.object))
-    });
-    if is_own_data_lost && plan.is_some_and(|it| it.site.replicas() > Some(1)) {
-        say(locale.text("lab-data-may-have-copies"), Meaning::Warning);
     }
     sentences
 }

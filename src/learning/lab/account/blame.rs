@@ -15,7 +15,7 @@ use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 use super::act::Act;
 use crate::recording::{
-    Ailment, Fact, LaneId, Machine, Period, Recording, Span, State, Subject, Timeouts,
+    Ailment, Fact, LaneId, Loss, Machine, Period, Recording, Span, State, Subject, Timeouts,
 };
 
 /// The index of an act. `None` stands for the cluster as it was found.
@@ -458,6 +458,13 @@ impl Sweep<'_> {
             }
         }
 
+        if fresh.is_none()
+            && matches!(span.state, State::Losing { how: Loss::ErrorPage | Loss::Timeout, .. })
+            && let Some(act) = self.behind_departure(sent_at, at)
+        {
+            return Some(act);
+        }
+
         let is_suspect = |index, act: &Act| {
             self.is_at_work(index, at)
                 || self.has_touched(Some(index), client.lane)
@@ -474,6 +481,17 @@ impl Sweep<'_> {
 
     fn last_owner(&self, lane: LaneId) -> Owner {
         self.last_changes.get(&lane)?.owner
+    }
+
+    /// A Pod that is well itself answers late or with errors when one that it calls has just left.
+    fn behind_departure(&self, sent_at: SimTime, at: SimTime) -> Owner {
+        let has_left = |lane: LaneId| {
+            let own = &self.recording[lane];
+            matches!(own.subject, Subject::Pod(_))
+                && own.state_before(at).pod().is_none_or(|pod| pod.is_deleted)
+        };
+        let recent = self.last_changes.iter().filter(|(_, it)| sent_at <= it.at + AFTERMATH);
+        recent.filter(|(lane, _)| has_left(**lane)).max_by_key(|(_, it)| it.at)?.1.owner
     }
 
     /// Any Pod may need the API, and its failure is reported only once the API is back.

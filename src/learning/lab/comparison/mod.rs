@@ -55,6 +55,8 @@ pub enum Conclusion<'c> {
     Prevents(&'c Protection),
     /// With this one no request was lost, but somebody still has to repair the failure.
     Shields(&'c Protection),
+    /// With this one nobody has to repair the failure, but it does not save any request.
+    Ends(&'c Protection),
     HelpsMost(&'c Protection),
     /// Nothing that was put in place beforehand has helped, but this cure has.
     OnlyCures(&'c Protection),
@@ -129,6 +131,15 @@ impl Comparison {
     #[must_use]
     pub fn sole_workload(&self) -> Option<&ObjectKey> {
         Some(&self.conditions.alone.as_ref()?.workload)
+    }
+
+    /// The other workloads that had no ready Pod in the account, and that the rows leave out.
+    #[must_use]
+    pub fn neighbours(&self) -> Vec<&ObjectKey> {
+        let Some(own) = self.sole_workload() else { return Vec::new() };
+        let outages =
+            self.baseline.harms.iter().filter(|it| matches!(it.kind, HarmKind::NoReadyPod { .. }));
+        outages.filter_map(|it| it.object.as_ref()).filter(|it| *it != own).collect()
     }
 
     /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
@@ -234,6 +245,13 @@ impl Comparison {
             && self.range(self.reference()).most > 0
     }
 
+    fn only_ends_it(&self, outcomes: &[Outcome]) -> bool {
+        self.cost() == Cost::Requests
+            && self.effect_on_size(outcomes) != Effect::Better
+            && self.reference().iter().all(lasts)
+            && !outcomes.iter().any(lasts)
+    }
+
     fn first_without_loss(&self) -> Option<&Alternative> {
         let mut in_advance = self.alternatives.iter().filter(|it| it.protection.after.is_none());
         in_advance.find(|it| it.series.outcomes().is_some_and(|outcomes| self.ends_loss(outcomes)))
@@ -248,7 +266,9 @@ impl Comparison {
         if is_harmless(self.reference()) && self.baseline.is_harmless() {
             return Some(Conclusion::Harmless);
         }
-        if self.rows().flatten().all(|it| it.has(&HarmKind::DataLost)) {
+        // Among several replicas, the others may have a copy.
+        let is_only_copy = self.conditions.plan.site.replicas() <= Some(1);
+        if is_only_copy && self.rows().flatten().all(|it| it.has(&HarmKind::DataLost)) {
             return Some(Conclusion::LosesData);
         }
 
@@ -268,6 +288,9 @@ impl Comparison {
                         .is_some_and(|all| self.range(all).most == 0 && all.iter().all(lasts)) =>
             {
                 Conclusion::Shields(&it.protection)
+            }
+            Some(it) if it.series.outcomes().is_some_and(|all| self.only_ends_it(all)) => {
+                Conclusion::Ends(&it.protection)
             }
             Some(it) => Conclusion::HelpsMost(&it.protection),
             None if self.alternatives.is_empty() => Conclusion::NothingOffered,
