@@ -100,7 +100,7 @@ fn the_mistake_in_a_file_is_still_told_after_a_reload_and_when_it_is_saved() {
 
     let mut learner = opened(&learner.session().attempt_text(), Opening::Continued);
     shows(&mut learner, "", &["The file has a mistake"]);
-    shows(&mut learner, "? s", &["has its mistake"]);
+    shows(&mut learner, "? s", &["It still has its"]);
 }
 
 #[test]

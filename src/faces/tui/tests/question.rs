@@ -105,6 +105,7 @@ fn without_a_goal_the_answer_waits_for_the_change_that_was_predicted() {
     let mut learner = Learner::at("quota", LARGE);
     learner.press("1 enter");
     learner.run("kubectl create namespace trial");
+    learner.run("kubectl create quota small --hard=pods=2 -n trial");
     learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial");
     let before = learner.screen();
     assert!(before.contains("Run the commands") && !before.contains("Not quite"), "{before}");
