@@ -1,5 +1,5 @@
 //! The shell has the keyboard, so letters are text. `?` opens a sheet on which they are the app's
-//! keys, and esc only ever goes back. A key acts at once, whatever follows it.
+//! keys, and esc only ever goes back. A key acts at once, except for a hint (see `held_hint`).
 
 use podlab_app::action::{Action, Half, Resize, TimeCommand, View};
 use podlab_app::guidance::{keys, shortcut, suggestion};
@@ -15,6 +15,7 @@ use podlab_app::tab::Tab;
 use podlab_app::target::Body;
 use podlab_scenario::staging::{FirstView, Staging};
 
+use super::held_hint::{self, HeldHint};
 use super::literal_keys::{self, LiteralKeys};
 use super::long_output::give_room_back;
 use super::screen_stack::LESSON_DEPTH;
@@ -48,6 +49,7 @@ pub(super) struct KeyState {
     /// Whether the last key has left the sheet open. A `?` then begins the next key, as in `? + ? +`.
     has_kept_sheet: bool,
     pub(super) literal: LiteralKeys,
+    pub(super) held_hint: Option<HeldHint>,
     /// The step whose first view has been shown.
     staged_step: Option<usize>,
 }
@@ -56,6 +58,7 @@ pub(super) struct KeyState {
 pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     // A paused session may have arrived since the last key: a replayed attempt, or a seat's.
     settle(ui);
+    held_hint::follow(ui, key);
     if literal_keys::take_key(ui, key) {
         return;
     }

@@ -1,7 +1,7 @@
 //! What follows `?` may be typed as it is printed, with its space, or may turn out to be a word.
 //!
 //! A key acts at once. If the next ones show that it was only the space of `? h`, or the first letter
-//! of `?help`, it is taken back.
+//! of `?ls`, it is taken back.
 
 use podlab_app::action::Action;
 use podlab_app::guidance::suggestion;
@@ -11,6 +11,7 @@ use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 
 use super::early_command::{Candidate, first_words};
+use super::held_hint;
 use super::keyboard::{await_echo, on_sheet, press, sheet_action};
 use super::ui::Ui;
 
@@ -65,6 +66,8 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
     let last = std::mem::take(&mut ui.keys.literal).last;
     let Some(session) = ui.session() else { return false };
     let (is_paused, is_present) = (session.pace().is_paused(), !session.is_in_the_past());
+    let is_on_sheet = ui.preferences.keyboard == Keyboard::Sheet;
+    let is_letter = matches!(key.code, KeyCode::Char('a'..='z'));
 
     match last {
         Some(Last::Mark) if is_key_of_sheet(ui, key) => {
@@ -91,6 +94,11 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
             follow_word(ui, word, key);
             false
         }
+        // A key such as `+` has left the sheet open, and a command may follow it.
+        None if is_on_sheet && is_letter && is_key_of_sheet(ui, key) => {
+            act(ui, key);
+            true
+        }
         _ => false,
     }
 }
@@ -115,7 +123,11 @@ fn act(ui: &mut Ui, key: &KeyEvent) {
     } else {
         None
     };
-    on_sheet(ui, key);
+    if sheet_action(ui, ui.stack.front().name(), key) == Some(Action::Hint) {
+        held_hint::hold(ui);
+    } else {
+        on_sheet(ui, key);
+    }
     if let Some(word) = word {
         ui.keys.literal =
             LiteralKeys { last: Some(Last::Letters(word)), micros_left: Some(LETTER_MICROS) };
@@ -126,7 +138,9 @@ fn act(ui: &mut Ui, key: &KeyEvent) {
 fn follow_word(ui: &mut Ui, mut word: Candidate, key: &KeyEvent) {
     match key.code {
         _ if key.modifiers.ctrl || key.modifiers.alt => {}
-        KeyCode::Char(letter @ 'a'..='z') => {
+        // A digit right after the key is the number of a section, as in `? w 2`.
+        KeyCode::Char('0'..='9') if word.letters.len() == 1 => {}
+        KeyCode::Char(letter @ ('a'..='z' | '0'..='9')) => {
             word.letters.push(letter);
             ui.keys.literal.last = Some(Last::Letters(word));
         }

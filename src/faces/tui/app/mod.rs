@@ -8,6 +8,7 @@
 //! | `notifier` | which message is shown, and what the user has been told |
 //! | [`keyboard`] | the shell has the keyboard, and `?` opens the key sheet |
 //! | `literal_keys` | lets `? h` be typed with its space, and `?help` as a word |
+//! | `held_hint` | gives no hint for `? help` |
 //! | `views` | which views the header names |
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
@@ -48,6 +49,7 @@ mod editing;
 pub mod exam_start;
 mod experiment;
 mod frame;
+pub(crate) mod held_hint;
 pub mod history;
 mod host;
 pub mod keyboard;
@@ -151,6 +153,7 @@ impl App {
         }
         if matches!(event, Event::Paste(_) | Event::Mouse { action: MouseAction::Press, .. }) {
             self.ui.keys.literal = literal_keys::LiteralKeys::default();
+            held_hint::give(&mut self.ui);
         }
         self.ui.is_dirty |= self.ui.preview.note_input(!matches!(event, Event::Focus(false)));
 
@@ -254,6 +257,7 @@ impl App {
         lab::work(&mut self.ui);
         self.mouse.tick(wall_micros);
         literal_keys::tick(&mut self.ui, wall_micros);
+        held_hint::tick(&mut self.ui, wall_micros);
         self.choose_preview();
         self.ui.is_dirty |= self.ui.preview.tick(wall_micros, self.ui.preferences);
         if self.ui.computer.holds_time() {
@@ -365,6 +369,7 @@ impl App {
             || lab::has_work(&self.ui)
             || self.ui.computer.needs_ticks()
             || self.ui.keys.literal.needs_ticks()
+            || self.ui.keys.held_hint.is_some()
             || self.ui.has_failed_to_save()
     }
 

@@ -14,7 +14,7 @@ use podlab_app::state::preview;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag, Scenario};
 
-use crate::app::{App, Start, keyboard, language};
+use crate::app::{App, Start, held_hint, keyboard, language};
 use crate::event::Event;
 use crate::theme::Theme;
 
@@ -125,6 +125,12 @@ pub fn run_keys_on(app: &mut App, on: Keyboard, keys: Keys, (width, height): (u1
             break;
         }
         // Some screens scroll while they are drawn, so every key gets its frame.
+        frame = draw(app, area);
+    }
+
+    // No further letter will come, so a last `? h` was the key for a hint.
+    if held_hint::give(&mut app.ui) {
+        app.settle();
         frame = draw(app, area);
     }
     frame

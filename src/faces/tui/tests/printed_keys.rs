@@ -75,6 +75,9 @@ fn the_shell_never_gets_the_rest_of_a_word() {
         ("'?help'", None),
         ("'? what is a pod'", Some("what is a pod")),
         ("'?ls'", Some("ls")),
+        ("'?base64 --help'", Some("base64 --help")),
+        ("? + 'ls'", Some("ls")),
+        ("? + + 'docs pod'", Some("docs pod")),
         ("? alt-s 'ave x'", Some("save x")),
         ("? h 'pwd'", Some("pwd")),
         ("? h wait:1s 'kubctl'", Some("kubctl")),
@@ -84,6 +87,21 @@ fn the_shell_never_gets_the_rest_of_a_word() {
         let last = learner.app.ui.active.as_ref().unwrap().commands().last();
         assert_eq!(last.map(|it| &*it.line), expected, "{keys}\n{screen}");
         assert!(!learner.session().pace().is_paused());
+    }
+}
+
+#[test]
+fn help_costs_no_hint_when_it_is_typed_as_the_footer_prints_it() {
+    for (keys, hints) in [
+        ("'? help' enter", 0),
+        ("? h wait:200ms e wait:200ms 'lp' enter", 0),
+        ("'? h'", 1),
+        ("'? h' 'echo' enter", 1),
+        ("'? h' '? h'", 2),
+    ] {
+        let mut learner = Learner::at("first-pod", SIZE);
+        let screen = learner.press(keys);
+        assert_eq!(learner.session().lesson().hints_taken(), hints, "{keys}\n{screen}");
     }
 }
 
