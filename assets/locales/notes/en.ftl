@@ -46,3 +46,4 @@ note-yaml-quotes = { slip-at } YAML does not take curly quotes for quotes, so th
 note-also-in-file = Correct the manifest too, or the next "apply" brings the slip back.
 note-needs-type = "{ $verb }" wants a type before the name.
 note-no-label = No { $kind } has the label { $label }, but there is { $meant }.
+note-no-events = There are warnings, but kubectl leaves out the events if you describe several objects or give only the beginning of a name.

@@ -44,3 +44,4 @@ note-yaml-quotes = { slip-at }YAML 不把弯引号当作引号，它们会成为
 note-also-in-file = 也要改正清单文件，否则下一次“apply”又会把错误带回来。
 note-needs-type = “{ $verb }”要先写类型，再写名称。
 note-no-label = 没有 { $kind } 带有标签 { $label }，但是有 { $meant }。
+note-no-events = 有警告事件，但 describe 多个对象、或只给出名称的开头时，kubectl 不会显示事件。

@@ -44,3 +44,4 @@ note-yaml-quotes = { slip-at }YAML 不把彎引號當成引號，它們會變成
 note-also-in-file = 也要修正 manifest，否則下一次「apply」又會把錯誤帶回來。
 note-needs-type = 「{ $verb }」要先寫類型，再寫名稱。
 note-no-label = 沒有 { $kind } 帶有標籤 { $label }，但是有 { $meant }。
+note-no-events = 有警告事件，但 describe 多個物件、或只給名稱的開頭時，kubectl 不會顯示事件。

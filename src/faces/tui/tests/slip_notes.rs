@@ -93,7 +93,7 @@ fn a_command_that_is_pasted_or_spelt_wrongly_is_corrected() {
         "$ kubectl get pods",
         "kubectl logs <pod-name>",
         "kubectl logs POD_NAME",
-        "kubeclt get pods",
+        "kubeclt get pods -namespace shop",
         "kubectl kubectl get pods",
         "kubectl descibe deploy web",
         "kubectl rollout histroy deploy/web",
@@ -191,6 +191,37 @@ fn a_slip_that_kubectl_accepts_gets_a_note() {
         "kubectl create configmap b --from-literal=colour=“red”",
     ];
     assert_snapshot!("accepted-slips", transcript(&mut learner, &lines));
+}
+
+#[test]
+fn a_program_that_the_shell_corrects_is_not_corrected_twice() {
+    let mut learner = sandbox();
+    learner.run("kubctl get pods");
+    let screen = learner.screen();
+    assert!(screen.contains("did you mean kubectl?"), "{screen}");
+    assert_eq!(note(&learner), "");
+}
+
+#[test]
+fn warnings_that_describe_has_left_out_get_a_note() {
+    let mut learner = sandbox();
+    learner.run("kubectl create deployment typo --image=nginx:1.72");
+    learner.wait(SimDuration::from_secs(15));
+
+    let lines = [
+        "kubectl describe pod typo",
+        "kubectl describe pod -l app=typo",
+        "kubectl describe pod typo | grep Name:",
+        "kubectl describe pod web",
+    ];
+    assert_snapshot!(transcript(&mut learner, &lines), @r"
+    $ kubectl describe pod typo
+    podlab: There are warnings, but kubectl leaves out the events if you describe several objects or give only the beginning of a name.
+      kubectl describe pod typo --show-events
+    $ kubectl describe pod -l app=typo
+    $ kubectl describe pod typo | grep Name:
+    $ kubectl describe pod web
+    ");
 }
 
 #[test]

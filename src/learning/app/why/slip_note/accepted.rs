@@ -2,7 +2,7 @@
 
 use podlab_explain::diagnosis::{self, HomeFile, Hunk, Slip};
 use podlab_machine::fs::{Node, path};
-use podlab_model::{Kind, yaml};
+use podlab_model::{Kind, ObjectKey, yaml};
 
 use super::call::Call;
 use super::ended::Ended;
@@ -12,6 +12,8 @@ use super::refused::Guess;
 use super::{REMARKS_MAX, Remark, names, quantity, service, spelling};
 
 const EDITORS: [&str; 3] = ["vi", "vim", "nano"];
+/// All events are searched for each described object, so only for the first ones.
+const DESCRIBED_MAX: usize = 20;
 
 pub(super) fn examine(ended: &Ended<'_>) -> Vec<Remark> {
     let mut remarks = Vec::from_iter(ended.calls().find_map(|call| in_line(ended, &call)));
@@ -53,7 +55,8 @@ fn in_line(ended: &Ended<'_>, call: &Call) -> Option<Remark> {
     let Guess { finding, line } = quotes
         .or_else(namespace)
         .or_else(|| kind_as_name(call))
-        .or_else(|| names::of_label(ended.cluster, call))?;
+        .or_else(|| names::of_label(ended.cluster, call))
+        .or_else(|| hidden_warnings(ended, call))?;
     let works = ended.works(CommandLine::new(&line).first_command());
     Some(Remark::new(finding).with_commands(if works { &line } else { "" }))
 }
@@ -83,6 +86,36 @@ fn kind_as_name(call: &Call) -> Option<Guess> {
     let finding = Finding::RunKind { word: word.to_owned() };
     (Kind::from_word(word) == Some(Kind::Pod))
         .then(|| Guess { finding, line: call.line.replacing(index, "") })
+}
+
+/// `describe pod web` finds the Pods of `web` by their prefix, and leaves out their events.
+fn hidden_warnings(ended: &Ended<'_>, call: &Call) -> Option<Guess> {
+    let is_whole_line = call.line.first_command() == ended.command.line.trim();
+    let has_chosen = call.flags.iter().any(|flag| flag.name == "--show-events");
+    if call.verb != "describe" || !is_whole_line || has_chosen {
+        return None;
+    }
+
+    let output = ended.terminal.output(ended.command);
+    if output.lines().any(|line| line.starts_with("Events:")) {
+        return None;
+    }
+
+    let kind = Kind::from_word(call.operand(0)?.1.split('/').next()?)?;
+    let namespace = match call.namespace() {
+        _ if !kind.is_namespaced() => "",
+        Some(given) => &given.text,
+        None => ended.cluster.namespace(),
+    };
+    let names = output.lines().filter_map(|line| line.strip_prefix("Name:"));
+    let has_warning = names
+        .take(DESCRIBED_MAX)
+        .flat_map(|name| ended.cluster.events_about(&ObjectKey::new(kind, namespace, name.trim())))
+        .any(|event| event.type_.as_deref() == Some("Warning"));
+    if !has_warning {
+        return None;
+    }
+    Some(Guess { finding: Finding::NoEvents {}, line: format!("{} --show-events", call.line.text) })
 }
 
 /// The command before has opened the file and not written it, and this one has changed nothing.

@@ -55,6 +55,7 @@ podlab_explain::messages! {
         "note-also-in-file" => AlsoInFile {},
         "note-needs-type" => NeedsType { verb: String },
         "note-no-label" => NoLabel { kind: &'static str, label: String, meant: String },
+        "note-no-events" => NoEvents {},
         "slip-tab" => Tab {},
         "slip-space-after" => SpaceAfter { sign: &'static str },
         "slip-colon" => Colon { name: String },

@@ -86,6 +86,12 @@ fn guesses(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Vec<Guess> {
     found
 }
 
+/// For a command that it does not find, the shell itself names a close one.
+fn is_told_by_shell(findings: &[Finding], output: &str) -> bool {
+    let [Finding::Misspelt { meant, .. }] = findings else { return false };
+    output.contains(&format!("podlab: did you mean {meant}?"))
+}
+
 fn corrected(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Option<Vec<Remark>> {
     let first = guesses(ended, line, output);
     // If the line works by now, or another part of it has failed, any guess would seem to help.
@@ -98,6 +104,7 @@ fn corrected(ended: &Ended<'_>, line: &CommandLine, output: &str) -> Option<Vec<
         let (findings, text) = open.pop_front()?;
         let line = CommandLine::new(&text);
         match ended.attempt(line.first_command()) {
+            Tried::Works if is_told_by_shell(&findings, output) => return Some(Vec::new()),
             Tried::Works => {
                 let mut remarks =
                     Vec::from_iter(findings.into_iter().map(|it| Remark::new(it.without_file())));
