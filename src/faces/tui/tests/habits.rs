@@ -240,3 +240,24 @@ fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
         assert!(screen.matches("namespace/tea").count() == 2, "{view}\n{screen}");
     }
 }
+
+#[test]
+fn the_countdown_of_a_lease_begins_when_etcd_has_its_majority_again() {
+    let mut learner = Learner::at("ha-masters", LARGE);
+    for (line, seconds) in [
+        ("fault NodeDown master-1; fault NodeDown master-2; fault NodeDown master-3", 20),
+        ("fault NodeUp master-1", 60),
+        ("fault NodeUp master-2", 5),
+    ] {
+        learner.run(line);
+        learner.wait(SimDuration::from_secs(seconds));
+    }
+
+    let states = learner.session().cluster().components();
+    let context = learner.app.ui.context(ScreenName::Prompt);
+    let (component, seconds) = podlab_app::guidance::waits::lease(&context, &states).unwrap();
+
+    learner.wait(SimDuration::from_secs(seconds));
+    let states = learner.session().cluster().components();
+    assert!(states.iter().any(|it| it.component == component && it.is_leader));
+}

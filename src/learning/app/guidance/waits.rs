@@ -42,18 +42,13 @@ fn seconds_to_takeover(
         return None;
     }
 
-    let started = running.map(|state| state.since).min()?;
+    let last_start = running.map(|state| state.since).max()?;
     let mut leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
     let spec = leases.find(|lease| lease.metadata.name() == component.as_str())?.spec.as_ref()?;
 
     // A candidate does not trust the clock of another machine: it counts from when it first saw the
-    // last renewal, which it could not read before etcd had a majority.
-    let members = || states.iter().filter(|state| state.component == ComponentName::Etcd);
-    let up_at = |at: SimTime| members().filter(|it| it.is_up && it.since <= at).count();
-    let majority_since =
-        members().map(|it| it.since).filter(|at| up_at(*at) * 2 > members().count()).min();
-    let renewed = time::sim_time(spec.renew_time.as_ref()?.0);
-    let seen = majority_since.into_iter().fold(started.max(renewed), SimTime::max);
+    // last renewal. It may have seen it only when the last machine gave etcd its majority.
+    let seen = last_start.max(time::sim_time(spec.renew_time.as_ref()?.0));
     let duration = SimDuration::from_secs(u64::try_from(spec.lease_duration_seconds?).ok()?);
     let seconds = seconds_until(context, seen + duration + RETRY_MAX);
     (seconds > 0).then_some(seconds)
