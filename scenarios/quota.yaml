@@ -42,6 +42,18 @@ spec:
           - name: batch
             image: podlab/idle:1
             resources: {requests: {cpu: 400m, memory: 64Mi}}
+  - apiVersion: v1
+    kind: Namespace
+    metadata: {name: trial}
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: hello, namespace: trial}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: hello}}
+      template:
+        metadata: {labels: {app: hello}}
+        spec: {containers: [{name: hello, image: "podlab/idle:1"}]}
   timeline:
   - at: 2s
     apply:
@@ -62,42 +74,39 @@ spec:
   steps:
   - say:
       en: |
-        A **ResourceQuota** caps what one namespace may ask for in total: CPU, memory, or a number of objects. Allow a new
-        namespace two Pods, and fill that quota. (The namespace `team` is for the next step.)
+        A **ResourceQuota** caps what one namespace may ask for in total, such as CPU, memory or Pods. The namespace `trial`
+        has two Pods. Allow it no more:
 
-            kubectl create namespace trial
             kubectl create quota small --hard=pods=2 -n trial
-            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
-            kubectl get quota -n trial
 
-        `pods: 2/2` means that two are used, of two allowed. Choose an answer, then ask for a third:
+        Choose an answer, then ask for a third:
 
             kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods -n trial
+            kubectl get deployments,pods,quota -n trial
+
+        `pods: 2/2` means that two are used, of two allowed.
       zh-Hant: |
-        **ResourceQuota**（資源配額）限制一個命名空間總共能要求多少 CPU、記憶體或物件。讓一個新的命名空間最多只能有兩個 Pod，再把配額用滿。（命名空間 `team` 留到下一步。）
+        **ResourceQuota**（資源配額）限制一個命名空間總共能要求多少資源，例如 CPU、記憶體或 Pod。命名空間 `trial` 裡有兩個 Pod。把它的上限設成兩個：
 
-            kubectl create namespace trial
             kubectl create quota small --hard=pods=2 -n trial
-            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
-            kubectl get quota -n trial
 
-        `pods: 2/2` 表示允許兩個，已用掉兩個。先選一個答案，再要求第三個：
+        先選一個答案，再要求第三個：
 
             kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods -n trial
+            kubectl get deployments,pods,quota -n trial
+
+        `pods: 2/2` 表示允許兩個，已用掉兩個。
       zh-Hans: |
-        **ResourceQuota**（资源配额）限制一个命名空间总共能申请多少 CPU、内存或对象。让一个新的命名空间最多只能有两个 Pod，再把配额用满。（命名空间 `team` 留到下一步。）
+        **ResourceQuota**（资源配额）限制一个命名空间总共能申请多少资源，例如 CPU、内存或 Pod。命名空间 `trial` 里有两个 Pod。把它的上限设为两个：
 
-            kubectl create namespace trial
             kubectl create quota small --hard=pods=2 -n trial
-            kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial
-            kubectl get quota -n trial
 
-        `pods: 2/2` 表示允许两个，已用两个。先选一个答案，再申请第三个：
+        先选一个答案，再申请第三个：
 
             kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods -n trial
+            kubectl get deployments,pods,quota -n trial
+
+        `pods: 2/2` 表示允许两个，已用两个。
     picture: {subject: [deployment/hello -n trial], veil: [namespace/team]}
     predict:
       ask:
@@ -162,6 +171,7 @@ spec:
             kubectl describe quota team-quota -n team
 
         **任务**：让 `web` 的两个 Pod 与 `batch` 的两个 Pod 一起运行，并保留 CPU 配额。你可以用管理员身份提高配额，也可以调低资源请求。
+    picture: {veil: [namespace/trial]}
     unaided: true
     goal:
       title:
@@ -245,7 +255,6 @@ spec:
   wrong:
   - name: quota-in-another-namespace
     run:
-    - kubectl create namespace trial
     - kubectl create quota small --hard=pods=2
     detect: exists('ResourceQuota', 'default', 'small') && !exists('ResourceQuota', 'trial', 'small')
     because:

@@ -85,15 +85,15 @@ spec:
         The application `uploads` stores what people send it. Write one photo to `/tmp`, which is part of the container's own
         file system, and one to `/data`, where an emptyDir volume is mounted:
 
-            kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+            kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
       zh-Hant: |
         應用程式 `uploads` 會保存大家上傳的東西。寫入兩張照片：一張放在 `/tmp`，那是容器自己的檔案系統；另一張放在 `/data`，那裡掛載了 emptyDir 磁碟區：
 
-            kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+            kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
       zh-Hans: |
         应用 `uploads` 会保存大家上传的内容。写入两张照片：一张放到 `/tmp`，它属于容器自己的文件系统；另一张放到 `/data`，那里挂载了 emptyDir 卷：
 
-            kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+            kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
     goal:
       title:
         en: Write a photo to /tmp and one to /data
@@ -115,9 +115,9 @@ spec:
     - en: "`kubectl exec` runs a command inside a container."
       zh-Hant: "`kubectl exec` 在容器裡執行指令。"
       zh-Hans: "`kubectl exec` 在容器里执行命令。"
-    - en: "`sh -c '…'` lets you write two files in one go; `>` writes to a file."
-      zh-Hant: "`sh -c '…'` 可以一次寫兩個檔案；`>` 是寫進檔案。"
-      zh-Hans: "`sh -c '…'` 可以一次写两个文件；`>` 是写进文件。"
+    - en: "`sh -c '…'` starts a shell in the container, and `tee` writes its input to each file that it is given."
+      zh-Hant: "`sh -c '…'` 在容器裡啟動 shell，`tee` 會把輸入寫進每一個指定的檔案。"
+      zh-Hans: "`sh -c '…'` 在容器里启动 shell，`tee` 会把输入写进每一个指定的文件。"
     - en: Type the command exactly as shown above.
       zh-Hant: 照著上面的那一行輸入就好。
       zh-Hans: 照着上面的那一行输入就好。
@@ -381,7 +381,7 @@ spec:
   solutions:
   - name: claim-a-disk
     run:
-    - kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+    - kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
     - wait-goal 30s
     - kubectl exec deploy/uploads -- kill 1
     - wait-goal 60s
@@ -396,7 +396,7 @@ spec:
   wrong:
   - name: a-folder-of-the-node
     run:
-    - kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+    - kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
     - wait-goal 30s
     - kubectl exec deploy/uploads -- kill 1
     - wait-goal 60s
@@ -414,7 +414,7 @@ spec:
       zh-Hans: hostPath 是某一个节点上的目录。下一个 Pod 可能落在另一个节点，什么都找不到；而且它也有安全风险。
   - name: upload-again
     run:
-    - kubectl exec deploy/uploads -- sh -c 'echo cat > /tmp/photo; echo cat > /data/photo'
+    - kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
     - wait-goal 30s
     - kubectl exec deploy/uploads -- kill 1
     - wait-goal 60s

@@ -1,7 +1,7 @@
 //! A step is done only when what its text claims has happened, however the learner goes about it.
 
 use podlab::engine::SimDuration;
-use podlab::scenario::Run;
+use podlab::scenario::{Language, Run};
 
 use crate::harness::{lesson_start, slow};
 
@@ -103,6 +103,16 @@ fn a_wrong_turn_does_not_finish_its_step() {
         }
     }
     assert_eq!(finished, []);
+}
+
+#[test]
+fn a_claim_that_does_not_exist_is_not_taken_for_mounted() {
+    let patch = r#"{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":null,"persistentVolumeClaim":{"claimName":"upload"}}]}}}}"#;
+    let commands =
+        format!("kubectl apply -f claim.yaml; kubectl patch deploy uploads -p '{patch}'");
+    let run = after("volume", 4, &commands);
+    let unmet = run.lesson().unmet_text(3).unwrap().get(Language::English);
+    assert!(unmet.contains("does not mount an existing claim"), "{unmet}");
 }
 
 #[slow]

@@ -77,7 +77,7 @@ test("a quotation in a command stays in one line", () =>
     await sees("echo cat");
     await page.evaluate(measureSight);
     await picture("quotation");
-    const quotation = page.locator("#story .run", { hasText: "'echo cat > /tmp/photo; echo cat > /data/photo'" });
+    const quotation = page.locator("#story .run", { hasText: "'echo cat | tee /tmp/photo /data/photo'" });
     assert.ok((await quotation.boundingBox()).height < 25);
   }));
 

@@ -244,7 +244,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     pen.y += 1;
 
     if let Some(gap) = service.gap {
-        pen.write(pen.plan.across(y), look.broken(look.gap(gap)));
+        pen.write(pen.plan.across(y), look.broken_by(gap));
         return;
     }
     if let Some(obstacle) = requests::failed_lookup(pen.picture).filter(|_| service.is_dns()) {

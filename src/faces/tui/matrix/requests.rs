@@ -296,7 +296,7 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
         let across = pen.plan.across(y);
         let wire = if is_missing { Wire::Dashed(Ink::Bad) } else { wire_for(service.traffic) };
         pen.sheet.across(y, area.right(), across.x, wire);
-        pen.write(across, look.broken(look.gap(gap)));
+        pen.write(across, look.broken_by(gap));
     }
 
     let has_stub = (0..pen.picture.lanes.len()).any(|lane| stub(service, lane).is_some());

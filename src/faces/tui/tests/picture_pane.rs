@@ -100,11 +100,18 @@ fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
 }
 
 #[test]
+fn a_narrow_picture_says_in_a_whole_word_that_a_service_is_missing() {
+    let mut learner = Learner::at("service", super::SMALL);
+    learner.press("wait:2s 1 enter");
+    let side = learner.panes().side;
+    assert!(side.contains("✘ missing"), "{side}");
+}
+
+#[test]
 fn a_reason_is_shown_only_after_the_guess() {
     let mut learner = Learner::at("quota", LARGE);
-    learner.run("kubectl create namespace trial");
     learner.run("kubectl create quota small --hard=pods=2 -n trial");
-    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=3 -n trial");
+    learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     learner.press("wait:9s");
     assert_drawn(&learner, LARGE_PANE, &["2 of 3 ready"], &["1 refused", "web"]);
 

@@ -78,8 +78,7 @@ fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
 #[test]
 fn a_question_stands_between_the_scene_and_the_command_that_answers_it() {
     let story = Learner::at("quota", (200, 50)).panes().story;
-    let places =
-        ["kubectl create namespace", "GUESS FIRST", "kubectl scale"].map(|it| story.find(it));
+    let places = ["kubectl create quota", "GUESS FIRST", "kubectl scale"].map(|it| story.find(it));
     assert!(places[0].is_some() && places.is_sorted(), "{story}");
 }
 
@@ -104,9 +103,7 @@ fn neither_a_colon_nor_the_prompt_points_past_an_open_question() {
 fn without_a_goal_the_answer_waits_for_the_change_that_was_predicted() {
     let mut learner = Learner::at("quota", LARGE);
     learner.press("1 enter");
-    learner.run("kubectl create namespace trial");
     learner.run("kubectl create quota small --hard=pods=2 -n trial");
-    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial");
     let before = learner.screen();
     assert!(before.contains("Run the commands") && !before.contains("Not quite"), "{before}");
 
@@ -160,8 +157,6 @@ fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_ste
 fn the_answer_is_not_told_beside_a_trial_that_lacks_its_scene() {
     let mut learner = Learner::at("quota", (120, 50));
     learner.press("'1' enter");
-    learner.run("kubectl create namespace trial");
-    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial");
     learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     assert!(learner.press("wait:2s").contains("Your guess is noted"));
 

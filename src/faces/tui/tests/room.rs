@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use podlab_app::guidance::statements::is_command;
 use podlab_app::screen_name::ScreenName;
 
-use super::learner::Learner;
+use super::learner::{Learner, Panes};
 use super::{LARGE, SMALL, plain};
 use crate::screen::story_pane::text_area;
 use crate::typeset::markdown;
@@ -44,8 +44,9 @@ pub(super) fn broken_words(learner: &Learner) -> Vec<String> {
 
 #[test]
 fn a_story_takes_the_columns_of_a_quotation() {
-    let story = Learner::at("volume", SMALL).panes().story;
-    assert!(story.contains("'echo cat > /tmp/photo; echo cat > /data/photo'"), "{story}");
+    let Panes { story, side, .. } = Learner::at("volume", SMALL).panes();
+    assert!(side.contains("uploads"), "{side}");
+    assert!(story.contains("'echo cat | tee /tmp/photo /data/photo'"), "{story}");
 }
 
 #[test]

@@ -107,6 +107,13 @@ fn only_a_deletion_that_the_story_does_not_ask_for_brings_the_offer() {
 }
 
 #[test]
+fn of_several_deletions_the_last_is_named() {
+    let mut learner = Learner::of(tea(), LARGE);
+    learner.run("kubectl delete cm pot");
+    sees(&mut learner, "'rm cup.yaml' enter", "You deleted cup.yaml, and more.");
+}
+
+#[test]
 fn after_a_deletion_and_more_work_undo_asks_how_far_and_keeps_the_files() {
     let mut learner = Learner::of(tea(), LARGE);
     for line in ["kubectl delete cm pot", "mkdir k8s; echo hour > k8s/work", "kubectl create cm a"]
@@ -226,9 +233,8 @@ fn the_wait_after_a_raised_quota_can_be_skipped_but_only_if_it_is_high_enough() 
         )
     };
     let mut learner = Learner::at("quota", LARGE);
-    learner
-        .run("kubectl create namespace trial; kubectl create quota small --hard=pods=2 -n trial");
-    learner.run("kubectl create deployment hello --image=podlab/idle:1 --replicas=3 -n trial");
+    learner.run("kubectl create quota small --hard=pods=2 -n trial");
+    learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     learner.wait(SimDuration::from_secs(360));
     learner.leave_step();
 

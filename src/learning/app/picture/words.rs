@@ -167,6 +167,15 @@ impl Look<'_> {
         }
     }
 
+    /// The gap behind a cross, with a single word for a narrow place.
+    pub fn broken_by(&self, gap: Gap) -> Phrase {
+        let reason = self.broken(self.gap(gap));
+        match gap {
+            Gap::Missing => reason.or(self.broken(self.word("sign-missing"))),
+            _ => reason,
+        }
+    }
+
     pub fn hindrance(&self, hindrance: Hindrance) -> Phrase {
         let both = |ink: Ink, long, short| ink.say(self.word(long)).or(ink.say(self.word(short)));
         match hindrance {

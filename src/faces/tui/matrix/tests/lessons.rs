@@ -72,7 +72,8 @@ fn a_disk_stays_in_the_lane_of_its_dead_node() {
 
 #[test]
 fn a_quota_shows_who_fills_it() {
-    assert_snapshot!("quota", in_all_panes(&lesson("quota", &["wait 12s"]), &Options::default()));
+    let run = lesson("quota", &["kubectl delete namespace trial", "wait 12s"]);
+    assert_snapshot!("quota", in_all_panes(&run, &Options::default()));
 }
 
 #[test]
