@@ -141,14 +141,15 @@ fn solve(app: &mut App, task: usize) {
 #[test]
 fn an_exam_tells_nothing_until_it_is_handed_in() {
     let mut app = at_home();
-    assert_shows(&mut app, "tab tab enter", "60:00 left");
-    for key in ["space", "[", "x", "2 w"] {
+    assert_shows(&mut app, "tab tab enter", "Start the clock");
+    assert_shows(&mut app, "enter", "60:00 left");
+    for key in ["? space", "? [", "? x", "? 2 ? w"] {
         assert_shows(&mut app, key, "not available while the clock runs");
     }
-    assert_shows(&mut app, "1 down down down down down down 'get pods' enter esc", "Task 7");
+    assert_shows(&mut app, "? 1 ? down down down down down down 'get pods' enter", "Task 7");
     solve(&mut app, 6);
     insta::assert_snapshot!(
-        ["wait:1s", "H enter", "pgdn"].map(|keys| press(&mut app, keys)).join("\n")
+        ["wait:1s", "? H enter", "pgdn"].map(|keys| press(&mut app, keys)).join("\n")
     );
     assert_shows(&mut app, "q enter", "CKA practice exam 2");
 }
@@ -158,10 +159,10 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
 fn a_night_pages_and_counts_what_customers_lose() {
     let mut app = at_home();
     assert_shows(&mut app, "end enter end enter", "The pager is quiet");
-    assert_shows(&mut app, "2 wait:30s", "Pager!");
-    let paged = press(&mut app, "1");
-    press(&mut app, "x 'payments-1' enter x 'payments-2' enter wait:40s");
-    insta::assert_snapshot!([paged, press(&mut app, "wait:50s H enter")].join("\n"));
+    assert_shows(&mut app, "? 2 wait:30s", "Pager!");
+    let paged = press(&mut app, "? 1");
+    press(&mut app, "? x 'payments-1' enter ? x 'payments-2' enter wait:40s");
+    insta::assert_snapshot!([paged, press(&mut app, "wait:50s ? H enter")].join("\n"));
 }
 
 #[test]

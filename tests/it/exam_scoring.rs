@@ -74,7 +74,7 @@ fn a_goal_without_scoring_still_stops_at_its_first_missed_part() {
 fn the_report_names_each_missed_part() {
     let mut app = at_home();
     app.open(exam(EXAM)).unwrap();
-    press(&mut app, "'kubectl delete configmap pot' enter wait:1s esc H enter");
+    press(&mut app, "'kubectl delete configmap pot' enter wait:1s ? H enter");
 
     let report = press(&mut app, "");
     for line in [

@@ -25,11 +25,11 @@ fn in_exam() -> App {
 /// for so many seconds.
 fn played(seconds: u64) -> App {
     let mut app = in_exam();
-    press(&mut app, &format!("F enter wait:1s {RED} 'exit' enter wait:1s"));
+    press(&mut app, &format!("? F enter wait:1s {RED} 'exit' enter wait:1s"));
     press(&mut app, "'ssh two' enter wait:1s 'kubectl delete configmap old' enter");
     app.session_mut().unwrap().run_for(SimDuration::from_secs(seconds));
     press(&mut app, "'exit' enter wait:1s 'ssh one' enter wait:1s 'cat note' enter wait:1s");
-    press(&mut app, "esc right right down enter");
+    press(&mut app, "? right right down enter");
     app
 }
 
@@ -42,12 +42,12 @@ fn replayed(text: &str) -> podlab::session::attempt::Replay {
 #[test]
 fn ssh_leads_to_the_host_of_a_task_and_exit_back() {
     let mut app = in_exam();
-    assert_shows(&mut app, "2", "The base host has no cluster");
+    assert_shows(&mut app, "? 2", "The base host has no cluster");
     assert_shows(&mut app, "enter wait:1s 'cat note' enter wait:1s", "one ~ $ cat note");
-    assert_shows(&mut app, "esc down", "You are still on one: exit, then ssh two");
+    assert_shows(&mut app, "? down", "You are still on one: exit, then ssh two");
 
     // The views show the cluster of the host, and close with it.
-    assert_shows(&mut app, ": 'configmaps' enter", "kube-root-ca.crt");
+    assert_shows(&mut app, "? : 'configmaps' enter", "kube-root-ca.crt");
     assert_shows(&mut app, "; 'exit' enter wait:1s", "Connection to one closed.");
     assert_shows(&mut app, "", "Do this task on its host: ssh two");
 
@@ -63,7 +63,7 @@ fn ssh_leads_to_the_host_of_a_task_and_exit_back() {
 #[test]
 fn the_report_goes_by_competency_and_home_offers_a_drill_of_the_weakest() {
     let mut app = played(1);
-    let screens = ["", "H", "enter", "pgdn"].map(|keys| press(&mut app, keys));
+    let screens = ["", "? H", "enter", "pgdn"].map(|keys| press(&mut app, keys));
     insta::assert_snapshot!(screens.join("\n"));
 
     assert_shows(&mut app, "q end enter end up up", "Drill: ConfigMaps and Secrets");
@@ -71,7 +71,7 @@ fn the_report_goes_by_competency_and_home_offers_a_drill_of_the_weakest() {
     assert_shows(&mut app, "enter", "Drill 1: ConfigMaps and");
 
     // Without any point there, it stays the weakest, and the next drill is another draw.
-    assert_shows(&mut app, "H enter q end enter end up up", "Your results: #1 0 %");
+    assert_shows(&mut app, "enter ? H enter q end enter end up up", "Your results: #1 0 %");
     assert_shows(&mut app, "enter", "Drill 2: ConfigMaps and");
 }
 
@@ -110,7 +110,7 @@ fn an_attempt_is_resumed_rewound_and_graded() {
 #[test]
 fn a_replay_notices_another_history_on_a_host() {
     let mut app = in_exam();
-    press(&mut app, "down enter wait:2s 'exit' enter wait:1s");
+    press(&mut app, "? down enter wait:2s 'exit' enter wait:1s");
 
     let mut attempt = Attempt::parse("hosts", &app.session().unwrap().attempt_text()).unwrap();
     attempt.scenario =

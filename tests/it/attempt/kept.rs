@@ -34,17 +34,17 @@ fn names(folder: &Path) -> Vec<String> {
 #[test]
 fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let keys = "enter wait:1s ; 'create configmap kept' enter wait:20s 'create configmap undone' enter wait:1s esc { r space wait:1s";
+    let keys = "enter wait:1s 'create configmap kept' enter wait:20s 'create configmap undone' enter wait:1s ? { r space wait:1s";
     press(&mut started(folder.path()), keys);
 
     let mut app = started(folder.path());
     assert_shows(&mut app, "", "Go on at step 1 of 6");
     assert_shows(&mut app, "enter", "Replaying the attempt");
     assert_shows(&mut app, "wait:100ms", "You are back at 0:21.");
-    let screen = press(&mut app, "; 'get configmaps -o name' enter wait:1s");
+    let screen = press(&mut app, "'get configmaps -o name' enter wait:1s");
     assert!(screen.contains("configmap/kept\n") && !screen.contains("undone"), "{screen}");
-    assert_shows(&mut app, "esc q", "Go on at step 1 of 6");
-    assert_shows(&mut app, "R ; 'get configmap kept' enter wait:1s", "NotFound");
+    assert_shows(&mut app, "? q", "Go on at step 1 of 6");
+    assert_shows(&mut app, "R 'get configmap kept' enter wait:1s", "NotFound");
     assert_eq!(names(folder.path()), ["first-pod-2.jsonl", "first-pod-3.jsonl"]);
 }
 
@@ -57,7 +57,7 @@ fn a_lab_that_was_left_broken_still_has_the_account_and_the_repair() {
     app.close_attempt();
 
     let mut app = started(folder.path());
-    assert_shows(&mut app, "x wait:500ms x", "Repair: ");
+    assert_shows(&mut app, "x wait:500ms ? x", "Repair: ");
     assert_shows(&mut app, "up enter", "stays Pending");
 }
 
@@ -67,8 +67,8 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
     fs::write(folder.path().join("first-pod-1.jsonl"), "{damaged\n").unwrap();
     let mut first = started(folder.path());
     assert_shows(&mut first, "enter", "the saved attempt cannot be read");
-    press(&mut started(folder.path()), "enter ; 'get second' enter esc q");
-    press(&mut first, "; 'get first' enter esc : 'home' enter");
+    press(&mut started(folder.path()), "enter 'get second' enter ? q");
+    press(&mut first, "'get first' enter ? : 'home' enter");
     let texts: Vec<_> = names(folder.path())
         .iter()
         .map(|name| fs::read_to_string(folder.path().join(name)).unwrap())
@@ -88,7 +88,7 @@ fn latest_keys(folder: &Path, lesson: &str) -> String {
 fn a_look_from_a_second_window_leaves_nothing_behind() {
     let folder = tempfile::tempdir().unwrap();
     let mut first = started(folder.path());
-    press(&mut first, "enter ; 'echo before' enter");
+    press(&mut first, "enter 'echo before' enter");
 
     let mut second = started(folder.path());
     assert_shows(&mut second, "enter wait:100ms", "This is a copy");
@@ -106,10 +106,10 @@ fn the_window_that_was_worked_in_last_has_the_latest_attempt() {
     let folder = tempfile::tempdir().unwrap();
     let latest = || latest_keys(folder.path(), "first-pod");
     let mut first = started(folder.path());
-    press(&mut first, "enter ; 'echo both' enter wait:1s");
+    press(&mut first, "enter 'echo both' enter wait:1s");
     let mut second = started(folder.path());
 
-    press(&mut second, "enter wait:100ms ; 'echo second' enter wait:1s");
+    press(&mut second, "enter wait:100ms 'echo second' enter wait:1s");
     press(&mut first, "wait:1s");
     assert_eq!(latest(), "echo both\recho second\r");
 
@@ -117,7 +117,7 @@ fn the_window_that_was_worked_in_last_has_the_latest_attempt() {
     assert_eq!(latest(), "echo both\recho first\r");
 
     // A rewind is work too, and closing is not.
-    press(&mut second, "esc { r");
+    press(&mut second, "? { r");
     first.close_attempt();
     assert_eq!((latest().as_str(), names(folder.path()).len()), ("echo both\r", 2));
 }
@@ -140,7 +140,7 @@ fn a_file_that_was_edited_resumes_its_attempt_and_starts_over_with_the_new_text(
     let mut app = playing("Howdy");
     let screen = press(&mut app, "");
     assert!(screen.contains("Hello.") && screen.contains("a newer text"), "{screen}");
-    assert_shows(&mut app, ": 'restart' enter", "Howdy.");
+    assert_shows(&mut app, "? : 'restart' enter", "Howdy.");
 }
 
 #[slow]
@@ -194,10 +194,10 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
     let commands =
         || replay(&store().latest("first-pod").unwrap().unwrap()).learner_actions().count();
     app.keep_attempts_in(Box::new(Disk(store(), Rc::clone(&is_full))));
-    press(&mut app, "enter ; 'get pods' enter wait:1s");
+    press(&mut app, "enter 'get pods' enter wait:1s");
     is_full.set(true);
     assert_shows(&mut app, "'get nodes' enter wait:1s", "cannot be saved right now");
-    assert_shows(&mut app, "esc q", "This attempt is not saved");
+    assert_shows(&mut app, "? q", "This attempt is not saved");
     assert_eq!(commands(), 1);
     is_full.set(false);
     press(&mut app, "esc wait:1s");

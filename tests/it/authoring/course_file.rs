@@ -87,7 +87,7 @@ fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later(
     assert!(!home.contains("CKA") && !home.contains("Your lessons"), "{home}");
 
     assert_shows(&mut app, "down down down enter", "Start two copies");
-    assert_shows(&mut app, "; 'docs blast radius | head -3' enter", "All that stops working");
+    assert_shows(&mut app, "'docs blast radius | head -3' enter", "All that stops working");
     enter(&mut app, "create deployment bakery --image=acme/bakery:1 --replicas=2", 15);
     enter(&mut app, "expose deployment bakery --port=80 --target-port=8080", 40);
     app.go_home();

@@ -112,7 +112,7 @@ fn what_was_typed_at_the_shell_becomes_a_solution_too() {
     let mut app = crate::harness::at_home();
     app.open(Arc::new(load("a.yaml", LESSON).unwrap())).unwrap();
     for keys in [
-        "; 'kubectl get pods | grep web' enter",
+        "'kubectl get pods | grep web' enter",
         "'kubectl craete it' enter",
         "'kubectl get cm 2>&1 | wc -l && helm list' enter",
         "'ssh node-1' enter wait:1s 'ls /tmp' enter wait:1s ctrl-d",

@@ -28,7 +28,7 @@ fn the_teacher_sees_where_a_failure_has_happened_and_why_it_could_not_elsewhere(
     let ada = room.join("Ada");
     room.join("Bob");
     room.server.join("Cy");
-    press(&mut room.apps[ada], "; 'create deployment web --image=nginx:1.27' enter wait:20s esc");
+    press(&mut room.apps[ada], "'create deployment web --image=nginx:1.27' enter wait:20s");
     room.does(TEACHER, "", "Seats: 3");
 
     room.does(TEACHER, "x 'pendng' enter", "Sent: A Pod stays Pending");
@@ -64,7 +64,7 @@ fn a_seat_answers_with_the_requests_that_its_lab_has_counted() {
     room.does(TEACHER, "", "Happened: 1 +Harmed: 1");
     room.does(TEACHER, "a enter", r"Ada +requests lost: [1-9].*recovered in");
 
-    press(&mut room.apps[ada], "; 'check' enter wait:1s");
+    press(&mut room.apps[ada], "'check' enter wait:1s");
     let session = room.apps[ada].session_mut().unwrap();
     while podlab_scenario::board::is_checking(session.lesson()) {
         session.run_for(SimDuration::from_secs(1));

@@ -20,7 +20,7 @@ fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
     room.does(TEACHER, "end up enter", "Ada .*bakery-port");
     room.does(ada, "", "morning rush");
     room.does(ada, "ctrl-o", "Keep the bakery open");
-    room.does(ada, "esc ; 'delete deployment bakery' enter", "deleted");
+    room.does(ada, "esc 'delete deployment bakery' enter", "deleted");
     for secret in ["--replicas=3", "Let the room vote", "Open a branch", "restart the Pods first"] {
         assert!(!room.received.borrow().contains(secret), "{secret}");
     }
@@ -28,7 +28,7 @@ fn a_seat_gets_the_course_and_is_brought_to_a_staged_failure_without_points() {
     room.does(TEACHER, "b enter", "Bring one person to step 2");
     room.does(TEACHER, "y", "Ada +working +2/2");
     room.does(ada, "", "A colleague");
-    room.does(ada, "; 'apply -f bakery.yaml' enter", "Steps skipped: 1");
+    room.does(ada, "'apply -f bakery.yaml' enter wait:10s enter", "Steps skipped: 1");
     room.does(ada, "'docs blast-radius' enter", "All that stops working");
 
     room.until(|apps| !apps[ada].has_unsent_inputs());
@@ -57,7 +57,7 @@ fn an_introduction_is_read_to_its_end_lowers_no_grade_and_only_the_teacher_gets_
     room.does(TEACHER, "n", "Nobody gets any bread");
     room.does(TEACHER, "end up enter", "Ada .*bakery-port");
     room.does(ada, "", "morning rush");
-    room.does(ada, "; 'scale deployment bakery --replicas=3' enter", "scaled");
+    room.does(ada, "'scale deployment bakery --replicas=3' enter", "scaled");
     room.until(|apps| apps[ada].session().unwrap().lesson().current() == 1);
     room.does(ada, "'get namespaces' enter", "kube-public");
     room.until(|apps| !apps[ada].has_unsent_inputs());

@@ -34,13 +34,13 @@ fn a_demonstration_outlasts_a_look_at_a_seat_and_the_app_and_belongs_to_its_clas
     start_teacher(&mut room, data.path());
     let progress = room.apps[TEACHER].lesson_list().progress.clone();
     let ada = room.join("Ada");
-    room.does(ada, "down enter", "SECRET reason");
+    room.does(ada, "1 enter", "SECRET reason");
     room.does(ada, "enter", " 2/2 ");
     room.does(TEACHER, "", "Ada .* 2/2");
 
     room.teacher_chooses("Present", "at the class's step 2");
     room.does(TEACHER, "enter", "(?s) 2/2 .*You are presenting");
-    room.does(TEACHER, "; 'kubectl create configmap flag' enter", "configmap/flag created");
+    room.does(TEACHER, "'kubectl create configmap flag' enter", "configmap/flag created");
     room.until(|apps| apps[TEACHER].session().unwrap().lesson().is_solved());
     assert_eq!(room.apps[TEACHER].lesson_list().progress, progress);
     assert!(!data.path().join("attempts").exists());
@@ -51,13 +51,13 @@ fn a_demonstration_outlasts_a_look_at_a_seat_and_the_app_and_belongs_to_its_clas
     room.does(TEACHER, "enter", "Ada's cluster");
     room.teacher_chooses("Back to the list", "Seats: 1");
     room.teacher_chooses("Present", "(?s)Go on: The lab.*Go on: Raise the flag");
-    room.does(TEACHER, "down enter ;", "(?s)configmap/flag created.*You are presenting");
+    room.does(TEACHER, "down enter", "(?s)configmap/flag created.*You are presenting");
 
     start_teacher(&mut room, data.path());
     room.teacher_chooses("Go on presenting", "You are presenting");
     room.does(
         TEACHER,
-        "; 'kubectl get configmap flag -o name' enter",
+        "'kubectl get configmap flag -o name' enter",
         "(?s)created.*-o name.*configmap/flag",
     );
     room.teacher_chooses("Present", "Start anew: Raise the flag");
@@ -74,7 +74,7 @@ fn a_seat_is_shown_and_runs_the_teachers_command_with_the_name_of_its_own_pod() 
     let mut room = Room::with(&["hello-pod"]);
     let ada = room.join("Ada");
     let pod_after = |room: &mut Room, app, command: &str, before: &str| {
-        room.does(app, &format!("; 'clear; kubectl {command}' enter"), "created|deleted");
+        room.does(app, &format!("'clear; kubectl {command}' enter"), "created|deleted");
         let name = |apps: &[podlab::tui::App]| {
             let pods = apps[app].session()?.cluster().all::<podlab::model::Pod>();
             let mut names = pods.iter().map(|pod| pod.metadata.name().to_owned());

@@ -142,12 +142,12 @@ fn a_handout_has_no_value_that_only_the_goals_of_its_papers_use() {
 fn an_exam_counts_as_it_is_handed_in_and_its_export_cannot_be_scored() {
     let mut room = Room::with(&[TASKS]);
     let ada = room.join_in_second_lesson("Ada", "six times seven");
-    room.does(ada, "; 'create configmap flag' enter", "flag created");
+    room.does(ada, "'create configmap flag' enter", "flag created");
     room.does(ada, "'echo 42 > /opt/answer' enter 'create namespace shop' enter", "shop created");
 
     // Every task is complete, but she is not told, and the exam goes on.
     room.does(ada, "'wait-goal 3s' enter", "the goal was not reached");
-    room.does(ada, "'echo 41 > /opt/answer' enter wait:1s 'finish' enter esc", "releases them");
+    room.does(ada, "'echo 41 > /opt/answer' enter wait:1s 'finish' enter", "releases them");
     room.does(ada, "", "Handed in. The teacher");
 
     let csv = room.server.page("Results", "results.csv");
@@ -182,10 +182,10 @@ fn an_exam_counts_as_it_is_handed_in_and_its_export_cannot_be_scored() {
 fn a_host_whose_task_is_complete_has_the_same_history_at_the_seat_and_at_the_server() {
     let mut room = Room::with(&[HOSTS]);
     let ada = room.join_in_second_lesson("Ada", "ssh one");
-    room.does(ada, "down enter wait:1s 'kubectl delete cm old' enter", "deleted");
+    room.does(ada, "? down enter wait:1s 'kubectl delete cm old' enter", "deleted");
     room.does(ada, "'exit' enter", "Connection to two closed");
     room.apps[ada].session_mut().unwrap().run_for(SimDuration::from_secs(60));
-    room.does(ada, "'finish' enter esc", "Handed in. The teacher");
+    room.does(ada, "'finish' enter", "Handed in. The teacher");
 
     let attempt = attempt_at_server(&room.server);
     let grade = grade_of(&attempt);

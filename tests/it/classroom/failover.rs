@@ -120,14 +120,14 @@ fn after_a_failover_seats_and_teacher_send_again_what_is_missing() {
     // All this is lost: a join, a lesson for Bob alone, inputs, a fault, a hand, a pause.
     let bob_secret = room.server.join("Bob");
     let bob = room.sit_down(SavedSeat::new(bob_secret.clone()));
-    room.does(ada, "; 'create namespace of-ada' enter", "created");
-    room.does(ada, "esc ctrl-o enter", "Your hand is up");
+    room.does(ada, "'create namespace of-ada' enter", "created");
+    room.does(ada, "ctrl-o enter", "Your hand is up");
     room.does(TEACHER, "", "(?s)Ada +hand up.*Bob");
     room.does(TEACHER, "x 'power off node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
     room.does(TEACHER, "down space n enter", "Bob .*hello-pod");
     room.does(bob, "", "Restart policies");
-    room.does(bob, "; 'create namespace of-bob' enter", "created");
+    room.does(bob, "'create namespace of-bob' enter", "created");
     room.does(TEACHER, "p", "Bob +paused");
     room.does(bob, "", "The teacher has paused");
     room.apps[bob].sync_class(10_000_000);

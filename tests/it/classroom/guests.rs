@@ -38,7 +38,7 @@ fn a_guest_becomes_a_person_of_the_roster_without_an_interruption() {
     let mut room = Room::with(&["--roster", ROSTER_FILE]);
     let guest = room.server.join("Gracie");
     let seat = room.sit_down(SavedSeat::new(guest.clone()));
-    room.does(seat, "down enter enter", "you are a guest");
+    room.does(seat, "1 enter enter", "you are a guest");
     room.does(TEACHER, "", r"Gracie \(guest\)");
 
     room.does(TEACHER, "space", "Keys act on Gracie");
@@ -46,7 +46,7 @@ fn a_guest_becomes_a_person_of_the_roster_without_an_interruption() {
     room.does(TEACHER, "enter", "Is Gracie Grace Hopper");
     room.does(TEACHER, "down enter", "Grace Hopper +working +2/2");
     room.does(seat, "", "Grace Hopper. Need help");
-    room.does(seat, "; 'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
+    room.does(seat, "'create configmap flag' enter wait:1s enter", "(?s)SECRET debrief.*Handed in");
 
     room.server.restart();
     let grace = arrives(&room.server, "Grace");

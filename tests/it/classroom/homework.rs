@@ -39,13 +39,13 @@ fn what_a_seat_types_is_joined_into_runs_and_still_earns_its_points() {
     let ada = room.join("Ada");
     room.does(TEACHER, "", "Seats: 1");
     room.does(TEACHER, "enter", "Ada's cluster, live");
-    room.does(ada, "down enter enter ;", "Make the flag");
+    room.does(ada, "1 enter enter", "Make the flag");
 
     let line = format!("echo {}", "x".repeat(94));
     for _ in 0..20 {
         press(&mut room.apps[ada], &format!("'{line}' enter"));
     }
-    room.does(ada, "'create configmap flag' enter esc", "SECRET debrief");
+    room.does(ada, "'create configmap flag' enter wait:1s enter", "SECRET debrief");
     room.does(TEACHER, "", "configmap/flag created|SECRET debrief");
 
     let server = &room.server;

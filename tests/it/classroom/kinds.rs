@@ -5,7 +5,7 @@ use podlab_scenario::catalog::experiment_names;
 
 use super::server::NO_FIRST_LESSON;
 use super::workshop::Room;
-use crate::harness::{as_learner, slow, sweep};
+use crate::harness::{press, slow, sweep};
 
 #[slow]
 #[test]
@@ -30,10 +30,10 @@ fn a_seat_has_finished_an_experiment_when_it_has_watched_it() {
     let mut room = Room::with(&[NO_FIRST_LESSON, "pod-shutdown"]);
     let seat = room.connect(SavedSeat::new(room.server.join("Ada")));
     room.until(|apps| apps[seat].session().is_some());
-    assert!(as_learner(&mut room.apps[seat], "'edit' enter").contains("as it was given"));
+    assert!(press(&mut room.apps[seat], "'edit' enter").contains("as it was given"));
     assert!(!room.apps[seat].is_finished());
 
-    let screen = as_learner(&mut room.apps[seat], "wait:65s");
+    let screen = press(&mut room.apps[seat], "wait:65s");
     assert!(screen.contains("In all, visitors lost") && room.apps[seat].is_finished(), "{screen}");
 
     room.until(|apps| !apps[seat].has_unsent_inputs());

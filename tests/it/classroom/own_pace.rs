@@ -21,20 +21,24 @@ fn homework_goes_on_after_a_night_and_an_exam_is_read_once_it_is_released() {
     let ada = room.sit_down(SavedSeat::new(secret.clone()));
 
     // She leaves the lesson half done for the exam, which she cannot leave before she hands in.
-    room.does(ada, "down enter", "SECRET reason");
-    room.does(ada, "enter ; 'create namespace half' enter", "half created");
-    room.does(ada, "esc ctrl-o down enter", r"(?s)1. Raise the flag \(open\).*2. The quiz");
+    room.does(ada, "1 enter", "SECRET reason");
+    room.does(ada, "enter 'create namespace half' enter", "half created");
+    room.does(ada, "ctrl-o down enter", r"(?s)1. Raise the flag \(open\).*2. The quiz");
     room.does(ada, "enter", "Start the exam");
     room.does(ada, "down enter", "Where are objects stored");
     assert!(!press(&mut room.apps[ada], "ctrl-o").contains("Choose a lesson"));
-    room.does(ada, "esc down enter down enter H enter", "(?s)releases them.*Next: Raise the flag");
+    room.does(
+        ada,
+        "esc down enter down enter ? H enter",
+        "(?s)releases them.*Next: Raise the flag",
+    );
     room.does(ada, "enter", "Make the flag");
     room.apps.pop();
 
     room.server.restart();
     let ada = room.sit_down(SavedSeat::new(secret));
-    room.does(ada, "; 'get namespace half' enter", "half +Active");
-    room.does(ada, "'create configmap flag' enter esc", "You have finished every lesson");
+    room.does(ada, "'get namespace half' enter", "half +Active");
+    room.does(ada, "'create configmap flag' enter wait:1s enter", "You have finished every lesson");
 
     let exam = room.does(ada, "ctrl-o down enter down enter", "releases them");
     assert!(!exam.contains("points in"), "{exam}");
@@ -55,7 +59,11 @@ fn enter_at_the_end_of_a_lesson_asks_before_it_starts_an_exam() {
     let release = wish(json!({"release": "quiz"}));
     room.server.request("api/teacher", room.server.teacher_secret(), release);
     let ada = room.join("Ada");
-    room.does(ada, "down enter enter ; 'create configmap flag' enter esc", "Go on when you are");
+    room.does(
+        ada,
+        "1 enter enter 'create configmap flag' enter wait:1s enter",
+        "Go on when you are",
+    );
 
     room.does(ada, "enter", "(?s)The quiz is an exam of 20 min.*Not now.*Start the exam");
     // One enter too many only closes the question.

@@ -85,13 +85,13 @@ fn nobody_begins_a_lesson_that_was_taken_out() {
 fn a_seat_finishes_a_lesson_that_was_taken_out_and_goes_on_to_the_next() {
     let mut room = Room::with(&[EXAM, "--own-pace"]);
     let ada = room.join("Ada");
-    room.does(ada, "down enter enter", "Make the flag");
+    room.does(ada, "1 enter enter", "Make the flag");
 
     // A second server changes the class for both.
     drop(reopen(room.folder.path(), &["--remove", "flag"]));
     room.server.page("Address", "readyz");
     assert_eq!(programme(&room.server), "quiz");
-    room.does(ada, "; 'create configmap flag' enter esc", "Next: The quiz");
+    room.does(ada, "'create configmap flag' enter wait:1s enter", "Next: The quiz");
 }
 
 #[slow]

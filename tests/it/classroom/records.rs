@@ -24,11 +24,11 @@ fn a_lesson_that_the_teacher_has_played_earns_the_learner_nothing() {
     let ada = room.join("Ada");
     take_over(&mut room);
 
-    room.does(TEACHER, "down enter", "SECRET reason");
-    room.does(TEACHER, "enter h", "SECRET nudge");
-    room.does(TEACHER, "; 'create secret generic flag' enter esc", "SECRET mistake");
-    room.does(TEACHER, "; 'create configmap flag' enter esc", "SECRET debrief");
-    room.does(TEACHER, "q", r"Ada +finished +2/2 +flag");
+    room.does(TEACHER, "1 enter", "SECRET reason");
+    room.does(TEACHER, "enter ? h", "SECRET nudge");
+    room.does(TEACHER, "'create secret generic flag' enter", "SECRET mistake");
+    room.does(TEACHER, "'create configmap flag' enter wait:1s enter", "SECRET debrief");
+    room.does(TEACHER, "? q", r"Ada +finished +2/2 +flag");
     room.does(ada, "", "Handed in");
 
     let csv = room.server.page("Results", "results.csv");
@@ -55,15 +55,18 @@ fn a_lesson_that_the_teacher_has_played_earns_the_learner_nothing() {
 fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
     let mut room = Room::with(&[]);
     let ada = room.join("Ada");
-    room.does(ada, "down enter enter", "Make the flag");
+    room.does(ada, "1 enter enter", "Make the flag");
     take_over(&mut room);
-    room.does(TEACHER, "; 'create namespace shown' enter", "shown created");
-    room.does(TEACHER, "esc q", "Keys act on everybody");
+    room.does(TEACHER, "'create namespace shown' enter", "shown created");
+    room.does(TEACHER, "? q", "Keys act on everybody");
     room.does(TEACHER, "x 'power off node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
-    let ending =
-        room.does(ada, "; 'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
+    let ending = room.does(
+        ada,
+        "'create configmap flag' enter wait:1s enter",
+        "(?s)SECRET debrief.*Handed in",
+    );
     assert!(
         !regex::Regex::new(r"\d:\d\d +[^│\n]*(shown|node-1)").unwrap().is_match(&ending),
         "{ending}"
@@ -82,9 +85,9 @@ fn a_learner_keeps_a_goal_after_help_and_a_fault_of_the_teacher() {
 /// The teacher takes over, writes the answer file of the first task, and gives the seat back.
 fn write_the_answer_for(ada: usize, room: &mut Room) {
     take_over(room);
-    room.does(TEACHER, "; 'echo 42 > /opt/answer; sleep 1; echo written$?' enter", "written0");
+    room.does(TEACHER, "'echo 42 > /opt/answer; sleep 1; echo written$?' enter", "written0");
     room.does(ada, "", "written0");
-    room.does(TEACHER, "esc q", "Keys act on everybody");
+    room.does(TEACHER, "? q", "Keys act on everybody");
     room.does(ada, "", "Need help");
 }
 
@@ -93,9 +96,9 @@ fn write_the_answer_for(ada: usize, room: &mut Room) {
 fn an_answer_file_that_the_teacher_writes_is_the_teachers_point() {
     let mut room = Room::with(&[TASKS]);
     let ada = room.join_in_second_lesson("Ada", "six times seven");
-    room.does(ada, "; 'create configmap flag' enter wait:1s", "flag created");
+    room.does(ada, "'create configmap flag' enter wait:1s", "flag created");
     write_the_answer_for(ada, &mut room);
-    room.does(ada, "; 'finish' enter esc", "Handed in. The teacher");
+    room.does(ada, "'finish' enter", "Handed in. The teacher");
 
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,tasks,false,2,5,1,Flag and answer,not-reached"), "{csv}");
@@ -113,11 +116,11 @@ fn the_teachers_part_of_a_task_is_left_out_though_the_learner_finishes_it() {
     let mut room = Room::with(&[TASKS]);
     let ada = room.join_in_second_lesson("Ada", "six times seven");
     take_over(&mut room);
-    room.does(TEACHER, "; 'kubectl create configmap flag; sleep 1; echo made$?' enter", "made0");
+    room.does(TEACHER, "'kubectl create configmap flag; sleep 1; echo made$?' enter", "made0");
     room.does(ada, "", "made0");
-    room.does(TEACHER, "esc q", "Keys act on everybody");
+    room.does(TEACHER, "? q", "Keys act on everybody");
     room.does(ada, "", "Need help");
-    room.does(ada, "; 'echo 42 > /opt/answer' enter wait:1s 'finish' enter esc", "Handed in. The");
+    room.does(ada, "'echo 42 > /opt/answer' enter wait:1s 'finish' enter", "Handed in. The");
 
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,tasks,false,1,5,1,Flag and answer,reached"), "{csv}");
@@ -141,7 +144,11 @@ fn the_teacher_is_warned_of_a_fault_and_nobody_loses_a_goal_by_it() {
     assert!(!session.cluster().is_on("node-1") && !session.lesson().is_lost());
     session.look_at_present();
 
-    room.does(ada, "; 'create configmap flag' enter esc", "(?s)Steady to the end.*Handed in");
+    room.does(
+        ada,
+        "'create configmap flag' enter wait:1s enter",
+        "(?s)Steady to the end.*Handed in",
+    );
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,steady,true,1,1,"), "{csv}");
     assert!(csv.contains("after a fault of the teacher, and excused"), "{csv}");
@@ -167,7 +174,7 @@ fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_repairs
     send_pending(&mut room);
     room.does(ada, "", "cannot happen in your cluster");
 
-    press(&mut room.apps[ada], "; 'create deployment web --image=nginx:1.27' enter wait:20s esc");
+    press(&mut room.apps[ada], "'create deployment web --image=nginx:1.27' enter wait:20s");
     send_pending(&mut room);
     room.does(ada, "", "The teacher did this to your cluster: A Pod stays Pending");
     assert_eq!(pending(&mut room), 1);
@@ -176,7 +183,11 @@ fn a_failure_of_the_lab_hits_each_seat_that_has_a_target_and_the_teacher_repairs
     room.does(ada, "", "has repaired this failure");
     assert_eq!(pending(&mut room), 0);
 
-    room.does(ada, "; 'create configmap flag' enter esc", "(?s)Steady to the end.*Handed in");
+    room.does(
+        ada,
+        "esc 'create configmap flag' enter wait:1s enter",
+        "(?s)Steady to the end.*Handed in",
+    );
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,steady,true,1,1,"), "{csv}");
 }
@@ -190,7 +201,7 @@ fn a_repair_of_the_teacher_excuses_nothing() {
     room.does(TEACHER, "x 'power on node-1' enter", "Sending");
     room.does(ada, "", "The teacher did this");
 
-    press(&mut room.apps[ada], "; 'fault node-down node-1' enter wait:2s");
+    press(&mut room.apps[ada], "'fault node-down node-1' enter wait:2s");
     assert!(room.apps[ada].session().unwrap().lesson().is_lost());
 }
 
@@ -200,13 +211,13 @@ fn a_learner_who_types_while_the_teacher_has_taken_over_keeps_watching() {
     let mut room = Room::with(&[]);
     let ada = room.join("Ada");
     take_over(&mut room);
-    room.does(TEACHER, "; 'create namespace first' enter", "first created");
+    room.does(TEACHER, "'create namespace first' enter", "first created");
     room.does(ada, "", "(?s)first created.*You are watching");
 
     let screen = room.does(ada, "'echo mine'", "when the teacher gives the seat back");
     assert!(!screen.contains("echo mine"), "{screen}");
     // Neither does time that she lets pass make a copy.
-    press(&mut room.apps[ada], "esc space wait:1s");
+    press(&mut room.apps[ada], "? space wait:1s esc");
 
     room.does(TEACHER, "'create namespace second' enter", "second created");
     room.does(ada, "", "(?s)second created.*You are watching");
@@ -220,10 +231,10 @@ fn all_that_the_teacher_typed_arrives_although_the_seat_was_given_back_on_a_slow
     take_over(&mut room);
 
     room.is_teacher_delayed.set(true);
-    room.does(TEACHER, "; 'create namespace first' enter", "first created");
+    room.does(TEACHER, "'create namespace first' enter", "first created");
     room.apps[TEACHER].tick(50_000);
     room.does(TEACHER, "'create namespace second' enter", "second created");
-    room.does(TEACHER, "esc q", "Keys act on everybody");
+    room.does(TEACHER, "? q", "Keys act on everybody");
     room.is_teacher_delayed.set(false);
 
     room.does(ada, "", "(?s)second created.*Need help");

@@ -15,9 +15,9 @@ fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
     let mut room = Room::with(&["hello-pod"]);
     let [ada, bob] = ["Ada", "Bob"].map(|name| room.join(name));
     for seat in [ada, bob] {
-        room.does(seat, "down enter enter ; 'create namespace half' enter", "half created");
+        room.does(seat, "1 enter enter 'create namespace half' enter", "half created");
     }
-    room.does(ada, "esc ctrl-o enter", "Your hand is up");
+    room.does(ada, "ctrl-o enter", "Your hand is up");
     room.does(TEACHER, "", "Ada +hand up");
     room.does(TEACHER, "space n enter", "Ada .*hello-pod");
     room.does(ada, "", "Restart policies");
@@ -26,7 +26,7 @@ fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
     let list = room.does(TEACHER, "esc n home enter", "Ada .*flag");
     assert_eq!(list.matches(" 2/2 ").count(), 2, "{list}");
     room.does(ada, "", "Make the flag");
-    room.does(ada, "; 'get namespace half' enter", "half +Active");
+    room.does(ada, "'get namespace half' enter", "half +Active");
 }
 
 #[slow]
@@ -34,10 +34,10 @@ fn an_earlier_lesson_goes_on_where_each_seat_has_left_it() {
 fn a_seat_that_was_offline_meanwhile_keeps_what_it_has_not_sent() {
     let mut room = Room::with(&["hello-pod"]);
     let ada = room.join("Ada");
-    room.does(ada, "down enter enter", "Make the flag");
+    room.does(ada, "1 enter enter", "Make the flag");
     room.does(TEACHER, "", "Ada +working +2/2");
     room.server.kill();
-    room.does(ada, "; 'create namespace offline' enter", "(?s)offline created.*No connection");
+    room.does(ada, "'create namespace offline' enter", "(?s)offline created.*No connection");
     room.apps[ada] = at_home();
 
     room.server.restart();
@@ -54,7 +54,7 @@ fn a_seat_that_was_offline_meanwhile_keeps_what_it_has_not_sent() {
 fn the_lesson_that_everybody_is_in_starts_over_after_a_question() {
     let mut room = Room::with(&[]);
     let ada = room.join("Ada");
-    room.does(ada, "down enter enter", "Make the flag");
+    room.does(ada, "1 enter enter", "Make the flag");
     room.does(TEACHER, "", "Ada +working +2/2");
 
     let question = press(&mut room.apps[TEACHER], "n enter");

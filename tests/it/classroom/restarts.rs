@@ -72,7 +72,7 @@ fn the_teacher_reopens_a_class_and_the_seats_send_their_work_again() {
 
     room.teacher_chooses("Reopen the class", "1 h more");
     room.does(TEACHER, "enter", "Keys act on everybody");
-    room.does(ada, "down enter enter", "Need help");
+    room.does(ada, "1 enter enter", "Need help");
     room.does(TEACHER, "", "Ada +working +2/2");
 }
 

@@ -25,7 +25,7 @@ fn a_seat_types_along_with_a_presentation_and_the_next_lesson_wipes_the_blackboa
     room.teacher_chooses("Timer", "5 min");
     room.does(TEACHER, "down down enter", "Timer: 5 min left");
     room.teacher_chooses("Present", "The lab");
-    room.does(TEACHER, "enter ; 'kubectl create namespace shown' enter", "You are presenting");
+    room.does(TEACHER, "enter 'kubectl create namespace shown' enter", "You are presenting");
 
     let late = room.join("Ada");
     room.does(late, "", "(?s)typed: kubectl create namespace shown.*5 min left.*Type <b>along");
@@ -33,7 +33,7 @@ fn a_seat_types_along_with_a_presentation_and_the_next_lesson_wipes_the_blackboa
     assert!(wall.contains("Type &lt;b&gt;along"), "{wall}");
     assert!(wall.ends_with("$ kubectl create namespace shown"), "{wall}");
     room.does(late, "ctrl-o down enter enter", "namespace/shown created");
-    room.does(TEACHER, "esc q", "(?s)not answered yet.*kubectl create namespace shown");
+    room.does(TEACHER, "? q", "(?s)not answered yet.*kubectl create namespace shown");
 
     room.does(TEACHER, "m 'Two more minutes' enter", "Sending");
     room.does(late, "", "Two more minutes");
@@ -98,7 +98,7 @@ fn the_projector_has_the_options_in_the_order_of_the_seats() {
     let mut room = Room::with(&[file.to_str().unwrap()]);
     let ada = room.join_in_second_lesson("Ada", "Alfa");
     let at_seat = order(&room.does(ada, "", "Alfa"));
-    room.does(ada, "down enter", "SECRET reason");
+    room.does(ada, "1 enter", "SECRET reason");
 
     assert_ne!(at_seat, options);
     assert_eq!(order(&room.server.page("Projector", "")), at_seat);

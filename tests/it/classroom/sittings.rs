@@ -193,7 +193,7 @@ fn the_clock_runs_while_a_seat_stands_still_and_the_teacher_gives_it_more_time()
     // More time for an exam that is under way does not interrupt it.
     room.does(TEACHER, "ctrl-o down down down enter enter", "Sending");
     room.does(ada, "", r"(?s)[56]:\d\d left.*You have 6 min of extra time");
-    room.does(ada, "right enter H enter", "Handed in. The teacher");
+    room.does(ada, "right enter ? H enter", "Handed in. The teacher");
     let grades = room.server.page("Results", "grades.csv");
     assert!(grades.contains("Ada,,,,100,100,yes,6,"), "{grades}");
 }

@@ -163,30 +163,30 @@ fn a_learner_who_is_stuck_gets_help_and_a_grade() {
     let mut room = Room::open();
     let bob = room.join("Bob");
     let ada = room.join("Ada");
-    room.does(ada, "down enter", "SECRET reason");
-    room.does(ada, "enter h", "SECRET nudge");
-    room.does(ada, "; 'create secret generic flag' enter esc", "SECRET mistake");
-    room.does(ada, "h ctrl-o enter", "(?s)SECRET if.*Your hand is up");
+    room.does(ada, "1 enter", "SECRET reason");
+    room.does(ada, "enter ? h", "SECRET nudge");
+    room.does(ada, "'create secret generic flag' enter", "SECRET mistake");
+    room.does(ada, "? h ctrl-o enter", "(?s)SECRET if.*Your hand is up");
     room.does(TEACHER, "", r"(?s)Ada +hand up +2/2 +\S+ +2 +wrong-kind.*Bob +working +1/2");
 
     room.does(TEACHER, "enter", "(?s)secret/flag created.*Ada's cluster, live");
-    room.does(ada, "; 'get nodes' enter esc", "The teacher is looking");
+    room.does(ada, "'get nodes' enter", "The teacher is looking");
     room.does(TEACHER, "", "node-1 +Ready");
-    room.does(TEACHER, "'create configmap flag' enter esc", "Your own copy of Ada's cluster");
+    room.does(TEACHER, "'create configmap flag' enter", "Your own copy of Ada's cluster");
     room.does(TEACHER, "ctrl-o enter", "Ada's cluster, live");
     room.does(TEACHER, "ctrl-o enter", "You have taken over");
-    room.does(TEACHER, "; 'create namespace shown' enter", "shown created");
+    room.does(TEACHER, "'create namespace shown' enter", "shown created");
     room.does(ada, "", "(?s)namespace/shown created.*The teacher has taken over");
-    room.does(TEACHER, "esc q", "Keys act on everybody");
+    room.does(TEACHER, "? q", "Keys act on everybody");
     room.does(ada, "", "Need help");
-    room.does(ada, "; 'get namespace shown' enter", "shown +Active");
+    room.does(ada, "'get namespace shown' enter", "shown +Active");
 
     room.does(TEACHER, "space m 'Try <b>another</b> kind' enter", "Sending to Ada");
     room.does(ada, "esc", "Teacher: Try <b>another</b> kind");
     room.does(TEACHER, "ctrl-o end up up up enter enter", "Sending to Ada");
     room.does(ada, "", "back to the start of this step");
-    room.does(ada, "; 'get secret flag' enter", "NotFound");
-    room.does(ada, "'create configmap flag' enter esc", "(?s)SECRET debrief.*Handed in");
+    room.does(ada, "'get secret flag' enter", "NotFound");
+    room.does(ada, "'create configmap flag' enter wait:1s enter", "(?s)SECRET debrief.*Handed in");
     assert!(!press(&mut room.apps[bob], "").contains("Teacher:"));
 
     // The hints and the first answer count, although the rewind has removed the hints from the
@@ -233,12 +233,12 @@ fn the_teacher_pauses_breaks_shows_and_moves_on_for_everybody() {
     }
     room.does(
         TEACHER,
-        "ctrl-o enter ctrl-o enter ; f4 'create namespace 看這裡' enter",
+        "ctrl-o enter ctrl-o enter f4 'create namespace 看這裡' enter",
         "(?s)Invalid.*Everybody sees this screen",
     );
     room.does(late, "", "(?s)Invalid value: .看這裡.*This is the teacher's screen");
     room.does(late, "esc", "Need help");
-    room.does(TEACHER, "ctrl-o enter esc q n enter", "hello-pod");
+    room.does(TEACHER, "ctrl-o enter ? q n enter", "hello-pod");
     for seat in [ada, late] {
         room.does(seat, "", "(?s)Restart policies.*Need help");
     }
@@ -258,8 +258,8 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     let secret = room.server.join("Ada");
     let laptop = room.sit_down(SavedSeat::new(secret.clone()));
     room.server.kill();
-    room.does(laptop, "down down enter", "(?s)Waiting for the class's.*No connection");
-    room.does(laptop, "enter h ; 'create namespace offline' enter", "offline created");
+    room.does(laptop, "2 enter", "(?s)Waiting for the class's.*No connection");
+    room.does(laptop, "enter ? h 'create namespace offline' enter", "offline created");
     room.apps.pop();
     let saved = SavedSeat::parse(&room.saved.borrow()).unwrap();
     let laptop = room.sit_down(saved);
@@ -269,13 +269,13 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     let typed = podlab::classroom::protocol::grouped(&secret).to_lowercase();
     let phone = room
         .sit_down(SavedSeat::new(RUNTIME.block_on(room.server.client().join(&typed, "")).unwrap()));
-    room.does(phone, "; 'label namespace offline from=phone' enter", "labeled");
+    room.does(phone, "'label namespace offline from=phone' enter", "labeled");
     room.does(laptop, "", "(?s)labeled.*in use on another device");
     room.does(laptop, "ctrl-o enter", "Need help");
     room.does(phone, "", "in use on another device");
 
     // What was done before the next lesson came is handed in first.
-    press(&mut room.apps[laptop], "; 'create configmap flag' enter");
+    press(&mut room.apps[laptop], "'create configmap flag' enter");
     room.apps[laptop].session_mut().unwrap().run_for(podlab::engine::SimDuration::from_secs(1));
     let mut asleep = std::mem::replace(&mut room.apps[laptop], at_home());
     room.does(TEACHER, "", "Seats: 1");
@@ -313,16 +313,16 @@ fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
     room.does(TEACHER, "n down enter down enter", "");
     room.does(ada, "", "ssh one");
 
-    room.does(ada, "down enter wait:1s 'kubectl delete cm old' enter", "deleted");
+    room.does(ada, "? down enter wait:1s 'kubectl delete cm old' enter", "deleted");
     room.does(TEACHER, "enter", "two ~ . kubectl delete cm old");
-    room.does(ada, "esc right enter down enter", "● In etcd");
+    room.does(ada, "? right enter down enter", "● In etcd");
 
     // The teacher's copy has the answer, so the server has got it too.
     room.until(|apps| apps[TEACHER].session().unwrap().lesson().steps()[2].answer.is_some());
     assert!(!room.apps[ada].session().unwrap().scenario().text.contains("keeps them in etcd"));
 
-    room.does(ada, "H enter", "releases them");
-    room.does(TEACHER, "esc q ctrl-o down down down enter enter", "Sending");
+    room.does(ada, "? H enter", "releases them");
+    room.does(TEACHER, "? q ctrl-o down down down enter enter", "Sending");
     room.does(ada, "", "3 of 7 points");
     let csv = room.server.page("Results", "results.csv");
     assert!(csv.contains("Ada,hosts,false,3,7,3,Where are objects stored?,reached"), "{csv}");

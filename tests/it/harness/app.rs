@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab::cli::play::{Options, app};
 use podlab::cluster::Input;
 use podlab::scenario::Scenario;
-use podlab::tui::screenshot::{Keys, run_keys};
+use podlab::tui::screenshot::Keys;
 use podlab::tui::theme::Theme;
 use podlab::tui::{App, picture};
 use podlab_app::state::preferences::Keyboard;
@@ -46,13 +46,8 @@ pub(crate) fn keys_in(attempt: &str) -> String {
 }
 
 /// Returns the screen afterwards, at 80×24. Letters go to the shell, and podlab's keys follow `?`.
-pub(crate) fn as_learner(app: &mut App, keys: &str) -> String {
-    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), (80, 24)))
-}
-
-/// The same with the keyboard of scripts, on which keys go to the view.
 pub(crate) fn press(app: &mut App, keys: &str) -> String {
-    picture::text(&run_keys(app, Keys::parse(keys).unwrap(), (80, 24)))
+    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), (80, 24)))
 }
 
 #[track_caller]

@@ -12,7 +12,7 @@ mod sweep;
 mod terminal;
 mod workloads;
 
-pub(crate) use app::{app_with, as_learner, assert_shows, at_home, keys_in, press};
+pub(crate) use app::{app_with, assert_shows, at_home, keys_in, press};
 pub(crate) use cluster::{
     api_server, apply_ok, boot, booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait,
     wait_until,

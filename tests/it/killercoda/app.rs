@@ -26,7 +26,7 @@ fn in_shop() -> App {
 fn at_first_step() -> App {
     let mut app = in_shop();
     wait(&mut app, 5);
-    press(&mut app, "esc enter");
+    press(&mut app, "enter");
     app
 }
 
@@ -49,18 +49,20 @@ fn the_foreground_script_waits_in_the_shell_for_the_background_script() {
 #[test]
 fn enter_runs_the_commands_and_the_check_but_opens_no_solution() {
     let mut app = at_first_step();
+    assert_shows(&mut app, "", "Press enter to type this command");
+    assert_shows(&mut app, "enter wait:100ms", "Press enter to run this command");
     press(&mut app, "enter");
     wait(&mut app, 1);
     assert_shows(&mut app, "", "shop   0/0");
 
-    press(&mut app, "esc enter");
+    press(&mut app, "enter");
     wait(&mut app, 2);
     assert_shows(&mut app, "", "shop does not have two");
     assert_shows(&mut app, "", "[ Skip this step ]");
     assert!(!press(&mut app, "").contains("--replicas"));
 
-    assert_shows(&mut app, "h enter", "--replicas=2");
-    press(&mut app, "enter 'check' enter");
+    assert_shows(&mut app, "? h enter", "--replicas=2");
+    press(&mut app, "enter wait:100ms enter 'check' enter");
     wait(&mut app, 15);
     assert_shows(&mut app, "", "check: passed");
     assert_shows(&mut app, "enter", "Step 2/2");
@@ -72,10 +74,10 @@ fn checks_are_rewound_and_graded_and_a_skipped_step_is_not_reached() {
     let mut app = at_first_step();
     press(
         &mut app,
-        "; 'kubectl scale deployment shop --replicas=2; check; next; check --skip' enter",
+        "'kubectl scale deployment shop --replicas=2; check; next; check --skip' enter",
     );
     wait(&mut app, 15);
-    assert_shows(&mut app, "esc", "Steps skipped: 1");
+    assert_shows(&mut app, "", "Steps skipped: 1");
 
     let graded = grade(&app);
     assert_eq!((graded.points, graded.points_max, graded.solved), (1, 2, false));

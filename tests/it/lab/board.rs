@@ -136,10 +136,10 @@ fn a_grade_has_the_points_of_the_last_check_and_no_note_adds_one() {
 #[test]
 fn the_board_says_why_a_row_fails_and_when_it_is_outdated() {
     let app = &mut app_with(Some(kiosk()));
-    assert_shows(app, "; 'check' enter wait:5s", "No Pod was ready for");
-    assert_shows(app, "esc right", "Every node gets a taint");
-    assert_shows(app, "enter ; 'k scale deploy till --replicas=2' enter wait:2s", "outdated");
-    assert_shows(app, "esc enter wait:5s", "Survived: 1 of 2");
+    assert_shows(app, "'check' enter wait:5s", "No Pod was ready for");
+    assert_shows(app, "1 enter", "Every node gets a taint");
+    assert_shows(app, "1 enter 'k scale deploy till --replicas=2' enter wait:2s", "outdated");
+    assert_shows(app, "enter wait:5s", "Survived: 1 of 2");
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let mut app = started();
     // The variables are those of the container's shell.
     let line = run_filler().replace('$', "\\$");
-    let screen = press(&mut app, &format!("enter wait:1s ; '{line}' enter wait:15s"));
+    let screen = press(&mut app, &format!("enter wait:1s '{line}' enter wait:15s"));
     assert!(
         screen.contains("podlab's own limit is reached: 256 MiB of files and logs"),
         "{screen}"
@@ -39,8 +39,8 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     assert_shows(&mut app, "enter wait:500ms", "You are back at");
     assert_eq!(app.session().unwrap().exceeded_limit(), exceeded);
 
-    assert_shows(&mut app, "{ r", "Rewound");
-    assert_shows(&mut app, "space wait:15s ; 'get pod filler' enter wait:1s", "NotFound");
+    assert_shows(&mut app, "? { r", "Rewound");
+    assert_shows(&mut app, "space wait:15s 'get pod filler' enter wait:1s", "NotFound");
     assert_eq!(app.session().unwrap().exceeded_limit(), None);
 }
 

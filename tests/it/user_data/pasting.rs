@@ -30,7 +30,7 @@ fn a_megabyte_can_be_pasted_into_every_line_of_input() {
     // The shell's line holds a million characters.
     let text = format!("{}the-end", "x".repeat(999_990));
     let mut app = in_lesson("");
-    for opening in [":", ": 'pods' enter /", "x", ";"] {
+    for opening in ["? :", "? : 'pods' enter /", "x", "esc"] {
         press(&mut app, opening);
         app.on(Event::Paste(text.clone()));
         let screen = press(&mut app, "backspace 'D'").replace("┃\n│", "").replace("│\n│", "");
@@ -42,7 +42,7 @@ fn a_megabyte_can_be_pasted_into_every_line_of_input() {
 #[test]
 fn a_long_paste_that_arrives_as_keys_is_taken_whole() {
     let text = format!("{}the-end", "word ".repeat(20_000));
-    for opening in [";", "; 'nano notes' enter"] {
+    for opening in ["", "'nano notes' enter"] {
         let mut app = in_lesson(opening);
         app.on_burst(as_keys(&text));
         assert_shows(&mut app, "", "the-end");

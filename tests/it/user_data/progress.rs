@@ -14,7 +14,7 @@ use podlab::tui::theme::Theme;
 use super::{LESSON, folder_with, names, read};
 use crate::harness::{assert_shows, keys_in, press};
 
-const SOLVE: &str = "; 'create configmap flag' enter wait:1s";
+const SOLVE: &str = "'create configmap flag' enter wait:1s";
 
 fn at_home(data: &Path) -> App {
     let progress = Some(data.join("progress.json"));
@@ -78,7 +78,7 @@ fn podlabs_that_save_at_the_same_time_lose_nothing() {
 /// A file that is damaged meanwhile refuses the progress as a full disk does.
 #[test]
 fn progress_that_could_not_be_saved_is_saved_when_it_can_be_and_at_the_end() {
-    let paused = |app: &mut App| _ = press(app, "esc space wait:1s");
+    let paused = |app: &mut App| _ = press(app, "? space wait:1s");
     for later in [paused, App::close_attempt] {
         let data = folder_with(LESSON);
         let file = data.path().join("progress.json");
@@ -101,13 +101,13 @@ fn opening_the_lesson_that_another_podlab_plays_gives_a_copy() {
     let attempts = data.path().join("attempts");
     let mut first = at_home(data.path());
     play(&mut first, "flag");
-    press(&mut first, "; 'get before' enter wait:1s");
+    press(&mut first, "'get before' enter wait:1s");
 
     let mut second = at_home(data.path());
     play(&mut second, "flag");
     assert_shows(&mut second, "", "Another podlab is playing this attempt");
     press(&mut first, "'get after' enter wait:1s");
-    press(&mut second, "; 'get copied' enter wait:1s");
+    press(&mut second, "'get copied' enter wait:1s");
 
     assert_eq!(names(&attempts), ["flag-1.jsonl", "flag-2.jsonl"]);
     assert!(keys_in(&read(attempts.join("flag-1.jsonl"))).contains("get after"));

@@ -5,8 +5,8 @@ use ratatui::layout::Rect;
 
 use podlab_app::action::Action;
 use podlab_app::guidance::instruction::is_at_own_pace;
-use podlab_app::guidance::pages;
 use podlab_app::guidance::story_code::is_inline_command;
+use podlab_app::guidance::{pages, suggestion};
 use podlab_app::state::reading::Item;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
@@ -115,9 +115,10 @@ impl PageView<'_> {
             return (waiting, Meaning::Busy);
         }
 
+        let is_typed = suggestion::typed(context).is_some_and(|line| !line.is_empty());
         let id = match next {
             _ if context.is_beside_program() => "pages-do-scroll",
-            Next::Choose(placed) if self.only_offers(placed) => "pages-do-offer",
+            Next::Choose(placed) if self.only_offers(placed) && !is_typed => "pages-do-offer",
             _ => self.what_enter_does(&next),
         };
         (context.text(id), Meaning::Key)
