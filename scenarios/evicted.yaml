@@ -103,7 +103,7 @@ spec:
           volumes:
           - {name: scratch, emptyDir: {sizeLimit: 50Mi}}
   timeline:
-  - at: 2s
+  - at: -3s
     apply:
     - apiVersion: apps/v1
       kind: Deployment
@@ -205,7 +205,17 @@ spec:
         en: Wait for the first eviction
         zh-Hant: 等待第一次驅逐
         zh-Hans: 等待第一次驱逐
-      expr: events('default', 'Evicted').size() > 0
+      parts:
+      - expr: events('default', 'Evicted').size() > 0 || deployments('default').all(d, d.metadata.generation == 1)
+        unmet:
+          en: You have changed a Deployment, so the eviction may never come. Repeat `undo` until it is as it was.
+          zh-Hant: 你改了 Deployment，驅逐可能不會發生。重複 `undo` 直到它恢復原狀。
+          zh-Hans: 你改了 Deployment，驱逐可能不会发生。重复 `undo` 直到它恢复原状。
+      - expr: events('default', 'Evicted').size() > 0
+        unmet:
+          en: No Pod has been evicted yet.
+          zh-Hant: 還沒有 Pod 被驅逐。
+          zh-Hans: 还没有 Pod 被驱逐。
     hints:
     - {en: "Just wait. `? +` speeds up time.", zh-Hant: "等就好；按 `? +` 可以加快時間。", zh-Hans: "等就好；按 `? +` 可以加快时间。"}
     - en: Look for an event with the reason *Evicted*.

@@ -360,7 +360,7 @@ spec:
       zh-Hans: "在 `image` 下面加上一行 `envFrom: [{configMapRef: {name: shop-config}}]`，和它对齐，再执行 `kubectl apply -f shop.yaml`。"
   - say:
       en: |
-        The shop is having a sale. Change the greeting in the ConfigMap to `Sale today!` and apply it:
+        The shop is having a sale. Change the greeting in the ConfigMap, for example to `Sale today!`, and apply it:
 
             nano shop-config.yaml
             kubectl apply -f shop-config.yaml
@@ -369,7 +369,7 @@ spec:
 
             kubectl exec visitor -- curl -s shop/sale
       zh-Hant: |
-        商店要辦特賣。把 ConfigMap 裡的問候語改成 `Sale today!`，再套用：
+        商店要辦特賣。修改 ConfigMap 裡的問候語，例如改成 `Sale today!`，再套用：
 
             nano shop-config.yaml
             kubectl apply -f shop-config.yaml
@@ -378,7 +378,7 @@ spec:
 
             kubectl exec visitor -- curl -s shop/sale
       zh-Hans: |
-        商店要搞促销。把 ConfigMap 里的问候语改成 `Sale today!`，再应用：
+        商店要搞促销。修改 ConfigMap 里的问候语，例如改成 `Sale today!`，再应用：
 
             nano shop-config.yaml
             kubectl apply -f shop-config.yaml
@@ -597,7 +597,7 @@ spec:
           en: The Secret has no key `PASSWORD`. Delete it, and create it again.
           zh-Hant: 這個 Secret 沒有 `PASSWORD` 這個鍵。請刪除後重新建立。
           zh-Hans: 这个 Secret 没有 `PASSWORD` 这个键。请删除后重新创建。
-      - expr: file('seen.txt') != ''
+      - script: grep -qF -- "$(kubectl get secret supplier -o jsonpath='{.data.PASSWORD}' | base64 -d)" seen.txt
         met:
           en: you have tried
           zh-Hant: 已試過

@@ -62,6 +62,8 @@ spec:
       metadata: {name: web, namespace: team}
       spec:
         replicas: 2
+        # A rolling update needs room for one more Pod, which a nearly full quota does not have.
+        strategy: {type: Recreate}
         selector: {matchLabels: {app: web}}
         template:
           metadata: {labels: {app: web}}
@@ -78,35 +80,61 @@ spec:
         has two Pods. Allow it no more:
 
             kubectl create quota small --hard=pods=2 -n trial
-
-        Choose an answer, then ask for a third:
-
-            kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods,quota -n trial
-
-        `pods: 2/2` means that two are used, of two allowed.
+            kubectl get quota -n trial
       zh-Hant: |
         **ResourceQuota**（資源配額）限制一個命名空間總共能要求多少資源，例如 CPU、記憶體或 Pod。命名空間 `trial` 裡有兩個 Pod。把它的上限設成兩個：
 
             kubectl create quota small --hard=pods=2 -n trial
-
-        先選一個答案，再要求第三個：
-
-            kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods,quota -n trial
-
-        `pods: 2/2` 表示允許兩個，已用掉兩個。
+            kubectl get quota -n trial
       zh-Hans: |
         **ResourceQuota**（资源配额）限制一个命名空间总共能申请多少资源，例如 CPU、内存或 Pod。命名空间 `trial` 里有两个 Pod。把它的上限设为两个：
 
             kubectl create quota small --hard=pods=2 -n trial
-
-        先选一个答案，再申请第三个：
+            kubectl get quota -n trial
+    picture: {subject: [deployment/hello -n trial], veil: [namespace/team]}
+    goal:
+      title:
+        en: Limit the namespace trial to its two Pods
+        zh-Hant: 把命名空間 trial 限制在現有的兩個 Pod
+        zh-Hans: 把命名空间 trial 限制在现有的两个 Pod
+      parts:
+      - expr: resourcequotas('trial').exists(q, 'pods' in q.hard && q.hard.pods == 2000)
+        met: {en: two Pods are allowed, zh-Hant: 上限是兩個 Pod, zh-Hans: 上限是两个 Pod}
+        unmet:
+          en: No quota limits `trial` to two Pods.
+          zh-Hant: 沒有配額把 `trial` 限制在兩個 Pod。
+          zh-Hans: 没有配额把 `trial` 限制在两个 Pod。
+      - expr: get('Deployment', 'trial', 'hello').replicas == 2 && pods('trial').size() == 2
+        unmet:
+          en: "`trial` must have only the two Pods of `hello`. A quota removes no Pod that exists already."
+          zh-Hant: "`trial` 裡只能有 `hello` 的兩個 Pod。配額不會移除已經存在的 Pod。"
+          zh-Hans: "`trial` 里只能有 `hello` 的两个 Pod。配额不会移除已经存在的 Pod。"
+    hints:
+    - en: A quota limits the namespace in which it is created, so the command needs `-n trial`.
+      zh-Hant: 配額限制的是它所在的命名空間，所以指令需要 `-n trial`。
+      zh-Hans: 配额限制的是它所在的命名空间，所以命令需要 `-n trial`。
+    - en: To correct a quota, delete it and create it again.
+      zh-Hant: 要修正配額，請刪除後重新建立。
+      zh-Hans: 要修正配额，请删除后重新创建。
+    - en: Run `kubectl scale deployment hello --replicas=2 -n trial`, then `kubectl create quota small --hard=pods=2 -n trial`.
+      zh-Hant: 執行 `kubectl scale deployment hello --replicas=2 -n trial`，再執行 `kubectl create quota small --hard=pods=2 -n trial`。
+      zh-Hans: 执行 `kubectl scale deployment hello --replicas=2 -n trial`，再执行 `kubectl create quota small --hard=pods=2 -n trial`。
+  - say:
+      en: |
+        The quota shows `pods: 2/2`: two are used, of two allowed. Choose an answer, then ask for a third:
 
             kubectl scale deployment hello --replicas=3 -n trial
-            kubectl get deployments,pods,quota -n trial
+            kubectl get deployments,pods -n trial
+      zh-Hant: |
+        配額顯示 `pods: 2/2`：允許兩個，已用掉兩個。先選一個答案，再要求第三個：
 
-        `pods: 2/2` 表示允许两个，已用两个。
+            kubectl scale deployment hello --replicas=3 -n trial
+            kubectl get deployments,pods -n trial
+      zh-Hans: |
+        配额显示 `pods: 2/2`：允许两个，已用两个。先选一个答案，再申请第三个：
+
+            kubectl scale deployment hello --replicas=3 -n trial
+            kubectl get deployments,pods -n trial
     picture: {subject: [deployment/hello -n trial], veil: [namespace/team]}
     predict:
       ask:
@@ -224,10 +252,10 @@ spec:
     - when: events('team', 'FailedCreate').size() > 0
       say:
         en: >-
-          Only 200m of `requests.cpu` is left, and a `web` Pod requests 400m. `kubectl set resources` lowers the request;
+          At the start, 200m of `requests.cpu` was left, and each `web` Pod requested 400m. `kubectl set resources` lowers the request;
           `kubectl patch quota` raises the quota.
-        zh-Hant: "`requests.cpu` 只剩 200m，而 `web` 的一個 Pod 要 400m。`kubectl set resources` 讓它少要一點；`kubectl patch quota` 可以改上限。"
-        zh-Hans: "`requests.cpu` 只剩 200m，而 `web` 的一个 Pod 要 400m。`kubectl set resources` 让它少要一点；`kubectl patch quota` 可以改上限。"
+        zh-Hant: "一開始 `requests.cpu` 只剩 200m，而 `web` 的每個 Pod 要 400m。`kubectl set resources` 讓它少要一點；`kubectl patch quota` 可以改上限。"
+        zh-Hans: "一开始 `requests.cpu` 只剩 200m，而 `web` 的每个 Pod 要 400m。`kubectl set resources` 让它少要一点；`kubectl patch quota` 可以改上限。"
       otherwise:
         en: Wait a few seconds until the ReplicaSet has tried, then describe it.
         zh-Hant: 等幾秒讓 ReplicaSet 試過，再 describe 它。
@@ -246,10 +274,16 @@ spec:
   solutions:
   - name: ask-for-less
     run:
+    - kubectl create quota small --hard=pods=2 -n trial
+    - wait-goal 10s
+    - next
     - wait 5s
     - kubectl set resources deployment web -n team --requests=cpu=100m
   - name: raise-the-quota
     run:
+    - kubectl create quota small --hard=pods=2 -n trial
+    - wait-goal 10s
+    - next
     - wait 5s
     - kubectl patch resourcequota team-quota -n team --type=merge -p '{"spec":{"hard":{"requests.cpu":"2"}}}'
   wrong:
@@ -263,6 +297,9 @@ spec:
       zh-Hans: 配额 `small` 创建在命名空间 `default` 中，管不到 `trial`。请加上 `-n trial` 再创建一次。
   - name: delete-the-quota
     run:
+    - kubectl create quota small --hard=pods=2 -n trial
+    - wait-goal 10s
+    - next
     - wait 5s
     - kubectl delete resourcequota team-quota -n team
     detect: "!list('ResourceQuota', 'team').exists(q, 'requests.cpu' in q.hard)"
@@ -272,6 +309,9 @@ spec:
       zh-Hans: Pod 是会启动，但这样一个团队的失误就可能耗尽整个集群。请提高配额，而不是删除它。
   - name: scale-up
     run:
+    - kubectl create quota small --hard=pods=2 -n trial
+    - wait-goal 10s
+    - next
     - wait 5s
     - kubectl scale deployment web -n team --replicas=5
     detect: get('Deployment', 'team', 'web').replicas > 2

@@ -223,12 +223,19 @@ spec:
         zh-Hant: 讓 worker 收到 SIGTERM 時正常結束
         zh-Hans: 让 worker 收到 SIGTERM 时正常退出
       parts:
+      - expr: >-
+          exits('default', 'app=worker').exists(e, e.deleted && e.code == 0) ||
+          exits('default', 'app=worker').all(e, !e.deleted || e.code == 137)
+        unmet:
+          en: The worker has reacted to SIGTERM, but did not exit with 0. End its handler with `exit 0`, and test a new Pod.
+          zh-Hant: worker 對 SIGTERM 有反應，但結束碼不是 0。請在 trap 的最後加上 `exit 0`，再用新的 Pod 測試。
+          zh-Hans: worker 对 SIGTERM 有反应，但退出码不是 0。请在 trap 的最后加上 `exit 0`，再用新的 Pod 测试。
       - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0)
         met: {en: exit code 0, zh-Hant: "結束碼是 0", zh-Hans: 退出码是 0}
         unmet:
-          en: No deleted worker has exited with 0 yet. Only a Pod that started after your change runs the new script.
-          zh-Hant: 還沒有被刪除的 worker 以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
-          zh-Hans: 还没有被删除的 worker 以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
+          en: No worker has exited with 0 after a delete without `--force`. Only a Pod that started after your change runs the new script.
+          zh-Hant: 還沒有 worker 在不加 `--force` 的刪除後以 0 結束。修改之後才啟動的 Pod 才會跑新的腳本。
+          zh-Hans: 还没有 worker 在不加 `--force` 的删除后以 0 结束。修改之后才启动的 Pod 才会跑新的脚本。
       - expr: exits('default', 'app=worker').exists(e, e.deleted && e.code == 0 && e.seconds <= 5)
         met: {en: within 5 seconds, zh-Hant: 5 秒內結束, zh-Hans: 5 秒内结束}
         unmet:

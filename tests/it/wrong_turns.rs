@@ -41,7 +41,9 @@ fn a_wrong_turn_does_not_finish_its_step() {
         ("first-rollout", 2, "kubectl set image deployment/stock stock=podlab/stock:2"),
         ("ha-masters", 3, "fault NodeDown master-3"),
         ("service", 2, "kubectl expose pod early --name=web --port=80 --target-port=8080"),
+        ("quota", 1, "kubectl create quota small --hard=pods=2"),
         // A wrong unit or amount.
+        ("quota", 1, "kubectl create quota small --hard=pods=3 -n trial"),
         ("heapster", 2, "kubectl set resources deployment heapster --limits=memory=150m"),
         ("evicted", 2, "kubectl set resources deployment reports --requests=memory=600M; wait 3m"),
         ("pending-cpu", 2, "kubectl set resources deployment web --requests=cpu=250"),
@@ -56,6 +58,16 @@ fn a_wrong_turn_does_not_finish_its_step() {
         ("sigterm", 1, "kubectl delete pod -l app=worker --now"),
         ("sigterm", 1, "kubectl delete pod -l app=worker --force"),
         // Another order, or another deed with a like result.
+        (
+            "quota",
+            1,
+            "kubectl scale deployment hello --replicas=3 -n trial; wait 5s; kubectl create quota small --hard=pods=2 -n trial",
+        ),
+        (
+            "first-config",
+            5,
+            "kubectl create secret generic supplier --from-literal=PASSWORD=oolong42; kubectl get secret supplier -o yaml > seen.txt",
+        ),
         ("first-manifest", 1, "kubectl apply -f shop-pod.yaml; kubectl delete pod shop"),
         (
             "first-service",
@@ -89,7 +101,7 @@ fn a_wrong_turn_does_not_finish_its_step() {
         ("pending-cpu", 2, "kubectl delete deployment reports"),
         (
             "quota",
-            2,
+            3,
             "kubectl delete quota team-quota -n team; wait 60s; kubectl create quota team-quota -n team --hard=requests.cpu=1",
         ),
         (
@@ -105,14 +117,22 @@ fn a_wrong_turn_does_not_finish_its_step() {
     assert_eq!(finished, []);
 }
 
+#[slow]
 #[test]
-fn a_claim_that_does_not_exist_is_not_taken_for_mounted() {
-    let patch = r#"{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":null,"persistentVolumeClaim":{"claimName":"upload"}}]}}}}"#;
-    let commands =
-        format!("kubectl apply -f claim.yaml; kubectl patch deploy uploads -p '{patch}'");
-    let run = after("volume", 4, &commands);
-    let unmet = run.lesson().unmet_text(3).unwrap().get(Language::English);
-    assert!(unmet.contains("does not mount an existing claim"), "{unmet}");
+fn the_task_names_what_a_wrong_turn_has_caused() {
+    let other_claim = r#"kubectl apply -f claim.yaml; kubectl patch deploy uploads -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":null,"persistentVolumeClaim":{"claimName":"upload"}}]}}}}'"#;
+    let bare_exit = "sed -i -e 's/job=0/trap exit TERM/' -e 's/sleep 25/sleep 25 \\& wait/' worker-script.yaml; kubectl apply -f worker-script.yaml; kubectl delete pod -l app=worker; wait 10s; kubectl delete pod -l app=worker";
+    let early_repair = "kubectl set resources deployment reports --requests=memory=600Mi";
+
+    for (lesson, step, commands, expected) in [
+        ("volume", 4, other_claim, "does not mount an existing claim"),
+        ("sigterm", 2, bare_exit, "did not exit with 0"),
+        ("evicted", 1, early_repair, "the eviction may never come"),
+    ] {
+        let run = after(lesson, step, commands);
+        let unmet = run.lesson().unmet_text(step - 1).unwrap().get(Language::English);
+        assert!(unmet.contains(expected), "{lesson}: {unmet}");
+    }
 }
 
 #[slow]
@@ -128,6 +148,16 @@ fn an_unusual_way_to_the_same_result_does() {
         ),
         ("first-volume", 2, "kubectl rollout restart deployment redis"),
         ("first-config", 4, "kubectl rollout restart deployment shop"),
+        (
+            "first-config",
+            5,
+            "kubectl create secret generic supplier --from-literal=PASSWORD=sencha; kubectl get secret supplier -o jsonpath='{.data.PASSWORD}' | base64 -d > seen.txt",
+        ),
+        (
+            "quota",
+            3,
+            "kubectl set resources deployment web -n team --requests=cpu=200m; wait 30s; kubectl set resources deployment web -n team --requests=cpu=100m",
+        ),
         ("volume", 3, "kubectl delete pod -l app=uploads --force"),
         ("service", 1, "kubectl delete pods -l app=web --now"),
         ("heapster", 2, "kubectl set resources deployment heapster --limits=memory=150M"),
@@ -138,7 +168,7 @@ fn an_unusual_way_to_the_same_result_does() {
         ),
         (
             "quota",
-            2,
+            3,
             "kubectl delete quota team-quota -n team; kubectl create quota new -n team --hard=requests.cpu=2",
         ),
     ] {

@@ -128,8 +128,9 @@ fn an_answer_that_only_repeats_the_error_is_free() {
 #[test]
 fn the_picture_stops_blaming_a_quota_that_was_raised() {
     let mut learner = Learner::at("quota", LARGE);
+    learner.run("kubectl create quota small --hard=pods=2 -n trial");
     learner.wait(SimDuration::from_secs(90));
-    learner.leave_step();
+    learner.go_on(&mut |_, _| {});
     sees(&mut learner, "", "exceeded quota");
 
     learner.run(

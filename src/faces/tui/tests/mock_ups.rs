@@ -87,7 +87,8 @@ fn a_disk_is_still_attached_to_a_dead_node() {
 
 #[test]
 fn a_quota_shows_who_fills_it() {
-    let mut learner = after("quota", &["wait 5s", "", "kubectl get deployments -n team"]);
+    let mut learner = solved_until("quota", "wait 5s");
+    learner.run("kubectl get deployments -n team");
     assert_snapshot!("05-quota", learner.screen());
 }
 

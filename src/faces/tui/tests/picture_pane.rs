@@ -111,6 +111,7 @@ fn a_narrow_picture_says_in_a_whole_word_that_a_service_is_missing() {
 fn a_reason_is_shown_only_after_the_guess() {
     let mut learner = Learner::at("quota", LARGE);
     learner.run("kubectl create quota small --hard=pods=2 -n trial");
+    learner.leave_step();
     learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     learner.press("wait:9s");
     assert_drawn(&learner, LARGE_PANE, &["2 of 3 ready"], &["1 refused", "web"]);

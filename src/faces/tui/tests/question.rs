@@ -35,6 +35,42 @@ spec:
     goal: {title: Create cake, expr: "exists('Namespace', 'cake')"}
 "#;
 
+/// A prediction with a scene to set, and with no goal that would wait for its trial.
+const WITHOUT_GOAL: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: trial}
+spec:
+  title: Trial
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  timeline:
+  - {at: -1m, run: [kubectl create namespace trial]}
+  - {at: -30s, run: [kubectl create deployment hello --image=podlab/idle:1 --replicas=2 -n trial]}
+  steps:
+  - say: |
+      Allow two Pods.
+
+          kubectl create quota small --hard=pods=2 -n trial
+
+      Ask for a third.
+
+          kubectl scale deployment hello --replicas=3 -n trial
+    predict:
+      ask: What will happen?
+      options:
+      - {say: A Pod is Pending, reply: A quota is checked earlier.}
+      - No Pod appears
+      - {say: The command fails, reply: It only changes a number.}
+      answer: No Pod appears
+      because: The ReplicaSet is refused.
+  - say: Its events say "exceeded quota".
+    goal: {title: Create cake, expr: "exists('Namespace', 'cake')"}
+"#;
+
+fn without_goal(size: (u16, u16)) -> Learner {
+    Learner::of(load("trial.yaml", WITHOUT_GOAL).unwrap().into(), size)
+}
+
 fn after_guessing(option: &str) -> Learner {
     let mut learner = Learner::of(load("tea.yaml", LESSON).unwrap().into(), LARGE);
     let story = learner.panes().story;
@@ -77,7 +113,7 @@ fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
 
 #[test]
 fn a_question_stands_between_the_scene_and_the_command_that_answers_it() {
-    let story = Learner::at("quota", (200, 50)).panes().story;
+    let story = without_goal((200, 50)).panes().story;
     let places = ["kubectl create quota", "GUESS FIRST", "kubectl scale"].map(|it| story.find(it));
     assert!(places[0].is_some() && places.is_sorted(), "{story}");
 }
@@ -101,8 +137,8 @@ fn neither_a_colon_nor_the_prompt_points_past_an_open_question() {
 
 #[test]
 fn without_a_goal_the_answer_waits_for_the_change_that_was_predicted() {
-    let mut learner = Learner::at("quota", LARGE);
-    learner.press("1 enter");
+    let mut learner = without_goal(LARGE);
+    learner.session_mut().perform(podlab_scenario::LessonAction::Answer(0));
     learner.run("kubectl create quota small --hard=pods=2 -n trial");
     let before = learner.screen();
     assert!(before.contains("Run the commands") && !before.contains("Not quite"), "{before}");
@@ -130,7 +166,7 @@ fn the_answer_waits_for_a_look_that_is_meant_to_fail() {
 
 #[test]
 fn a_wrong_guess_is_corrected_also_if_its_commands_are_skipped() {
-    let mut learner = super::learner::Learner::at("quota", (120, 50));
+    let mut learner = without_goal((120, 50));
     learner.session_mut().perform(podlab_scenario::LessonAction::Answer(0));
     let mut last = learner.press("");
     assert!(!last.contains("Not quite"), "{last}");
@@ -143,7 +179,7 @@ fn a_wrong_guess_is_corrected_also_if_its_commands_are_skipped() {
 
 #[test]
 fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_step() {
-    let mut learner = Learner::at("quota", (120, 50));
+    let mut learner = without_goal((120, 50));
     learner.press("'1' enter");
     learner.run("kubectl create quota small --hard=pods=2");
     let screen = learner.press("wait:2s");
@@ -155,7 +191,7 @@ fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_ste
 
 #[test]
 fn the_answer_is_not_told_beside_a_trial_that_lacks_its_scene() {
-    let mut learner = Learner::at("quota", (120, 50));
+    let mut learner = without_goal((120, 50));
     learner.press("'1' enter");
     learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     assert!(learner.press("wait:2s").contains("Your guess is noted"));

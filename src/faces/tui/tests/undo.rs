@@ -234,9 +234,8 @@ fn the_wait_after_a_raised_quota_can_be_skipped_but_only_if_it_is_high_enough() 
     };
     let mut learner = Learner::at("quota", LARGE);
     learner.run("kubectl create quota small --hard=pods=2 -n trial");
-    learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     learner.wait(SimDuration::from_secs(360));
-    learner.leave_step();
+    learner.go_on(&mut |_, _| {});
 
     learner.run(&raise("2"));
     sees(&mut learner, "wait:20s", "Press enter to skip ahead");
