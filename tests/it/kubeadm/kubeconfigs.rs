@@ -103,7 +103,7 @@ END"#;
 #[test]
 fn the_users_screen_works_with_a_copy_of_admin_conf() {
     let mut app = app_with(Some(catalog::sandbox().unwrap()));
-    let copy = "space ; 'scp master-1:/etc/kubernetes/admin.conf .kube/config' enter wait:3s esc U";
+    let copy = "space 'scp master-1:/etc/kubernetes/admin.conf .kube/config' enter wait:3s ? U";
     assert_shows(&mut app, copy, "kubernetes-admin@kubernetes");
     assert_shows(&mut app, "down enter wait:3s", "as default:default");
 }
