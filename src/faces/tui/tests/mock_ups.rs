@@ -87,8 +87,9 @@ fn a_disk_is_still_attached_to_a_dead_node() {
 
 #[test]
 fn a_quota_shows_who_fills_it() {
-    let mut learner = solved_until("quota", "wait 5s");
-    learner.run("kubectl get deployments -n team");
+    let first = "kubectl create quota small --hard=pods=2 -n trial";
+    let mut learner =
+        after("quota", &[first, "wait 5s", "", "", "kubectl get deployments -n team"]);
     assert_snapshot!("05-quota", learner.screen());
 }
 
