@@ -77,7 +77,7 @@ spec:
   - say:
       en: |
         A **ResourceQuota** caps what one namespace may ask for in total, such as CPU, memory or Pods. The namespace `trial`
-        has two Pods. Allow it no more:
+        has two Pods. Give it a quota of two:
 
             kubectl create quota small --hard=pods=2 -n trial
             kubectl get quota -n trial
@@ -101,12 +101,12 @@ spec:
       - expr: resourcequotas('trial').exists(q, 'pods' in q.hard && q.hard.pods == 2000)
         met: {en: two Pods are allowed, zh-Hant: 上限是兩個 Pod, zh-Hans: 上限是两个 Pod}
         unmet:
-          en: No quota limits `trial` to two Pods.
+          en: No quota limits the namespace `trial` to two Pods.
           zh-Hant: 沒有配額把 `trial` 限制在兩個 Pod。
           zh-Hans: 没有配额把 `trial` 限制在两个 Pod。
       - expr: get('Deployment', 'trial', 'hello').replicas == 2 && pods('trial').size() == 2
         unmet:
-          en: "`trial` must have only the two Pods of `hello`. A quota removes no Pod that exists already."
+          en: The namespace must have only the two Pods of `hello`. A quota does not remove Pods that exist already.
           zh-Hant: "`trial` 裡只能有 `hello` 的兩個 Pod。配額不會移除已經存在的 Pod。"
           zh-Hans: "`trial` 里只能有 `hello` 的两个 Pod。配额不会移除已经存在的 Pod。"
     hints:
@@ -116,9 +116,9 @@ spec:
     - en: To correct a quota, delete it and create it again.
       zh-Hant: 要修正配額，請刪除後重新建立。
       zh-Hans: 要修正配额，请删除后重新创建。
-    - en: Run `kubectl scale deployment hello --replicas=2 -n trial`, then `kubectl create quota small --hard=pods=2 -n trial`.
-      zh-Hant: 執行 `kubectl scale deployment hello --replicas=2 -n trial`，再執行 `kubectl create quota small --hard=pods=2 -n trial`。
-      zh-Hans: 执行 `kubectl scale deployment hello --replicas=2 -n trial`，再执行 `kubectl create quota small --hard=pods=2 -n trial`。
+    - en: Run `kubectl delete quota small -n trial --ignore-not-found`, then `kubectl scale deployment hello --replicas=2 -n trial`, then `kubectl create quota small --hard=pods=2 -n trial`.
+      zh-Hant: 執行 `kubectl delete quota small -n trial --ignore-not-found`，再執行 `kubectl scale deployment hello --replicas=2 -n trial`，再執行 `kubectl create quota small --hard=pods=2 -n trial`。
+      zh-Hans: 执行 `kubectl delete quota small -n trial --ignore-not-found`，再执行 `kubectl scale deployment hello --replicas=2 -n trial`，再执行 `kubectl create quota small --hard=pods=2 -n trial`。
   - say:
       en: |
         The quota shows `pods: 2/2`: two are used, of two allowed. Choose an answer, then ask for a third:
