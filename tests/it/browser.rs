@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use podlab::scenario::catalog;
 use serde_json::{Value, json};
 
-use crate::harness::{Judge, needs, play_solution, podlab, real};
+use crate::harness::{Judge, isolated, needs, play_solution, podlab, real};
 
 fn node(script: &str) -> Command {
     let mut command = Command::new("node");
@@ -138,7 +138,7 @@ fn podlab_web_exports_the_site_with_own_lessons_and_overwrites_no_other_site() {
 fn podlab_web_prints_its_address_and_serves_only_the_site() {
     let folder = tempfile::tempdir().unwrap();
     let site = folder.path().join("site");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_podlab"));
+    let mut command = isolated(crate::harness::program());
     command.args(["web", "--no-open", "--listen", "127.0.0.1:0", "--site"]).arg(&site);
     let refused = command.output().unwrap();
     assert_eq!(refused.status.code(), Some(2));

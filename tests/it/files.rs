@@ -4,7 +4,6 @@
 //! The objects that `podlab kubectl` makes of them are those that the real kubectl makes.
 
 use std::fs::{self, File};
-use std::process::Command;
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -14,7 +13,7 @@ use podlab::model::{text, yaml};
 use podlab::scenario::{self, load};
 use podlab::session::attempt::{Attempt, Header};
 
-use crate::harness::{program, slow};
+use crate::harness::{isolated, program, slow};
 
 const CONFIG_MAP: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n";
 const LESSON: &str = "\
@@ -54,7 +53,7 @@ impl Folder {
 
     /// Standard output, then standard error.
     fn podlab(&self, line: &str) -> String {
-        let output = Command::new(program())
+        let output = isolated(program())
             .args(line.split(' '))
             .current_dir(&self.0)
             .env("PODLAB_DATA", self.0.path())

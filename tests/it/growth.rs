@@ -6,7 +6,7 @@ use podlab::model::{Kind, Pod};
 use podlab::session::bench::Bench;
 use serde_json::Value;
 
-use crate::harness::{booted, slow};
+use crate::harness::{booted, cli_main, slow};
 use crate::workstation::sh;
 
 const COUNTERS: [&str; 3] = ["signals", "writes", "objects evaluated for lists and watches"];
@@ -68,12 +68,7 @@ fn bench_measures_the_app_at_three_sizes() {
     let args = "podlab bench --app --growth --nodes 4 --pods 8 -o json"
         .split(' ')
         .map(std::ffi::OsString::from);
-    assert_eq!(
-        podlab::cli::main(args, &mut out, &mut errors),
-        0,
-        "{}",
-        String::from_utf8_lossy(&errors)
-    );
+    assert_eq!(cli_main(args, &mut out, &mut errors), 0, "{}", String::from_utf8_lossy(&errors));
     let sizes: Vec<Value> =
         serde_json::Deserializer::from_slice(&out).into_iter().map(Result::unwrap).collect();
     assert_eq!(sizes.iter().map(|size| size["running"].clone()).collect::<Vec<_>>(), [2, 4, 8]);
@@ -86,8 +81,7 @@ fn bench_refuses_pods_that_cannot_fit() {
         let mut out = Vec::new();
         let mut errors = Vec::new();
         let line = format!("podlab bench {flags}");
-        let code =
-            podlab::cli::main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);
+        let code = cli_main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);
         (code, String::from_utf8(errors).unwrap())
     };
     assert_eq!(bench("--nodes 1 --pods 40"), (0, String::new()));

@@ -8,7 +8,7 @@ use podlab::scenario::command::Command;
 use podlab::scenario::{Run, Size, catalog};
 use serde_json::{Value, json};
 
-use crate::harness::{booted, booted_with, kubectl, lesson_start, slow};
+use crate::harness::{booted, booted_with, isolated, kubectl, lesson_start, slow};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {
@@ -190,7 +190,7 @@ fn the_lessons_have_5000_servers_and_a_small_size() {
 #[test]
 fn the_size_is_chosen_by_a_variable() {
     let nodes = |size: &str| {
-        let mut command = std::process::Command::new(crate::harness::program());
+        let mut command = isolated(crate::harness::program());
         command.args(["sh", "--in", "rack-117", "-c", "kubectl get nodes -o name | wc -l"]);
         let output = command.env("PODLAB_SIZE", size).output().unwrap();
         String::from_utf8([output.stdout, output.stderr].concat()).unwrap()

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use podlab::scenario::load;
 use podlab::session::Session;
 
-use crate::harness::{podlab, program, slow};
+use crate::harness::{isolated, podlab, program, slow};
 
 /// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the
 /// one-character form.
@@ -29,7 +29,7 @@ spec:
 "#;
 
 fn command(folder: &Path, line: &str) -> Command {
-    let mut command = Command::new(program());
+    let mut command = isolated(program());
     command.args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder);
     command
 }

@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use podlab::engine::SimDuration;
 use podlab::scenario::catalog;
@@ -12,7 +11,7 @@ use podlab_session::undo::{Reach, Redos, undo};
 use serde_json::json;
 use tempfile::TempDir;
 
-use crate::harness::{Terminal, podlab, program, slow};
+use crate::harness::{Terminal, isolated, podlab, program, slow};
 
 /// A data folder that has the folder `app` with these files.
 fn with_files(files: &[(&str, &str)]) -> TempDir {
@@ -153,7 +152,7 @@ fn the_ignore_rules_of_the_whole_repository_and_of_the_user_hold() {
     let data = with_files(&files);
     let home = data.path().join("app");
 
-    let output = Command::new(program())
+    let output = isolated(program())
         .args(["sh", "--in", "empty-sandbox", "--files", "k8s", "-c", "echo * .en?"])
         .current_dir(home.join("repo/deploy"))
         .envs(["HOME", "USERPROFILE", "PODLAB_DATA"].map(|name| (name, &home)))

@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use crate::harness::{slow, sweep};
+use crate::harness::{cli_main, isolated, slow, sweep};
 
 fn podlab(line: &str) -> (u8, String, String) {
     // Single-quoted text is one argument.
@@ -13,7 +13,7 @@ fn podlab(line: &str) -> (u8, String, String) {
     let arguments = words.map(OsString::from);
     let mut out = Vec::new();
     let mut err = Vec::new();
-    let code = podlab::cli::main(arguments, &mut out, &mut err);
+    let code = cli_main(arguments, &mut out, &mut err);
     (code, String::from_utf8_lossy(&out).into_owned(), String::from_utf8_lossy(&err).into_owned())
 }
 
@@ -56,7 +56,7 @@ fn the_moving_picture_is_current() {
     let file = folder.path().join("demo.svg");
 
     // The program, since the colours depend on the environment.
-    let mut shot = std::process::Command::new(crate::harness::program());
+    let mut shot = isolated(crate::harness::program());
     shot.args(["shot", "lab", "--size", "110x34", "--keyboard", "learner"]);
     shot.args(["--script", "assets/demo.txt", "-o"]);
     let output = shot.arg(&file).env_remove("NO_COLOR").output().unwrap();

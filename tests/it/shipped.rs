@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::{Judge, needs, program, real, slow};
+use crate::harness::{Judge, isolated, needs, program, real, slow};
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]
@@ -16,7 +16,7 @@ fn assert_transcript(transcript: &str) {
     std::os::unix::fs::symlink(program(), folder.path().join("podlab")).unwrap();
     let mut printed = String::new();
     for line in transcript.lines().filter_map(|line| line.strip_prefix("$ ")) {
-        let output = Command::new("sh")
+        let output = isolated("sh")
             .args(["-c", &format!("PATH=.:$PATH; {line}")])
             .current_dir(&folder)
             .output()
@@ -142,10 +142,9 @@ fn the_signing_key_of_a_served_cluster_does_not_follow_from_the_seed() {
 
 #[test]
 fn the_help_of_serve_names_every_addon() {
-    let help = String::from_utf8(
-        Command::new(program()).args(["serve", "--help"]).output().unwrap().stdout,
-    )
-    .unwrap();
+    let help =
+        String::from_utf8(isolated(program()).args(["serve", "--help"]).output().unwrap().stdout)
+            .unwrap();
     let schema: serde_json::Value =
         serde_json::from_str(include_str!("../../assets/scenario.schema.json")).unwrap();
     for addon in schema["$defs"]["Addon"]["oneOf"].as_array().unwrap() {

@@ -4,11 +4,12 @@ use std::io::{self, Read, Write};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use portable_pty::{CommandBuilder, PtySize, native_pty_system};
+use portable_pty::{PtySize, native_pty_system};
 use vt100::{MouseProtocolMode, Parser};
 
+use crate::harness::{isolated_in_terminal, new_app};
 use podlab::cli::event_loop::{InputSource, Keyboard, Next, run};
-use podlab::cli::play::{Options, app};
+use podlab::cli::play::Options;
 use podlab::cli::terminal::TerminalGuard;
 use podlab::tui::theme::Theme;
 
@@ -31,7 +32,7 @@ fn run_in_pty(program: PathBuf, arguments: &[&str], keys: &[(&str, &str)]) -> Fi
     let settings = |master: &dyn portable_pty::MasterPty| format!("{:?}", master.get_termios());
     let before = settings(&*pair.master);
     let data = tempfile::tempdir().unwrap();
-    let mut command = CommandBuilder::new(program);
+    let mut command = isolated_in_terminal(program);
     command.args(arguments);
     command.env("TERM", "xterm-256color");
     command.env("PODLAB_DATA", data.path());
@@ -151,7 +152,7 @@ impl InputSource for FailingInput {
 fn run_with_failure(key: char, fail: fn() -> io::Result<Next>) {
     let theme = Theme::detect(|name| (name == "TERM").then(|| "xterm-256color".to_owned()));
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
-    let mut app = app(None, options).unwrap();
+    let mut app = new_app(None, options).unwrap();
     let mut screen = TerminalGuard::take_over().unwrap();
     let ended = run(
         &mut app,

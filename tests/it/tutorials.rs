@@ -2,9 +2,8 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
-use crate::harness::{podlab, program, slow, sweep};
+use crate::harness::{isolated, podlab, program, slow, sweep};
 
 fn read_docs(name: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)).unwrap()
@@ -25,7 +24,7 @@ fn the_pictures_are_current() {
         let name = options.split(' ').skip_while(|word| *word != "-o").nth(1).unwrap();
 
         // The program, since the colours depend on the environment.
-        let mut shot = Command::new(program());
+        let mut shot = isolated(program());
         let root = concat!(env!("CARGO_MANIFEST_DIR"), "/");
         shot.args(options.split(' ').map(|word| word.replace("../../", root)));
         shot.arg("--keys").arg(keys.trim_matches('"'));

@@ -23,8 +23,9 @@ pub(crate) enum Judge {
 impl Judge {
     pub(crate) fn find(self) -> Option<PathBuf> {
         match self {
-            Self::Kubectl => named_by("KUBECTL").or_else(|| in_path("kubectl")),
-            Self::Helm => named_by("HELM").or_else(|| in_path("helm")),
+            // Other versions print other texts, so those in `PATH` are not used.
+            Self::Kubectl => named_by("KUBECTL"),
+            Self::Helm => named_by("HELM"),
             Self::Jq => named_by("JQ"),
             Self::Postgres => named_by("PODLAB_POSTGRES"),
             Self::Site => named_by("PODLAB_SITE"),
@@ -37,8 +38,8 @@ impl Judge {
     /// What is missing, and how to get it.
     pub(crate) fn advice(self) -> &'static str {
         match self {
-            Self::Kubectl => "needs kubectl in PATH, or named by KUBECTL",
-            Self::Helm => "needs helm in PATH, or named by HELM",
+            Self::Kubectl => "needs kubectl 1.34, named by KUBECTL",
+            Self::Helm => "needs helm 4.2, named by HELM",
             Self::Jq => "needs jq 1.7, named by JQ",
             Self::Postgres => "needs PODLAB_POSTGRES, the folder of pg_ctl",
             Self::Site => "needs `node web/build.mjs` and PODLAB_SITE=target/site",
@@ -51,11 +52,6 @@ impl Judge {
 
 fn named_by(variable: &str) -> Option<PathBuf> {
     env::var_os(variable).map(PathBuf::from)
-}
-
-fn in_path(program: &str) -> Option<PathBuf> {
-    let folders = env::var_os("PATH")?;
-    env::split_paths(&folders).map(|folder| folder.join(program)).find(|path| path.is_file())
 }
 
 /// The scripts also compare the tools that a shell starts, and only Linux has those of the images.

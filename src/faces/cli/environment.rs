@@ -1,6 +1,7 @@
 //! Environment variables and the folders of the user. No other file reads them.
 
 use std::path::PathBuf;
+use std::sync::OnceLock;
 
 use etcetera::{AppStrategy, AppStrategyArgs, choose_app_strategy};
 
@@ -12,10 +13,23 @@ use super::failure::Failure;
 #[expect(deprecated, reason = "the released path has to resolve")]
 pub use super::compat::kubeconfig_file;
 
+type Lookup = fn(&str) -> Option<String>;
+
+static REPLACEMENT: OnceLock<Lookup> = OnceLock::new();
+
+/// Reads variables from `lookup` instead of the process from now on. Tests that run commands in
+/// their own process need this, because safe Rust cannot change the environment.
+pub fn replace_with(lookup: Lookup) {
+    REPLACEMENT.get_or_init(|| lookup);
+}
+
 #[must_use]
 #[expect(clippy::disallowed_methods, reason = "the environment is read here and nowhere else")]
 pub fn variable(name: &str) -> Option<String> {
-    std::env::var(name).ok()
+    match REPLACEMENT.get() {
+        Some(lookup) => lookup(name),
+        None => std::env::var(name).ok(),
+    }
 }
 
 fn locale() -> Option<String> {

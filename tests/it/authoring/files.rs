@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab::scenario::{Command, Run, load};
 
 use super::{Folder, LESSON, assert_has};
-use crate::harness::slow;
+use crate::harness::{cli_main, slow};
 
 fn config_map(name: &str) -> String {
     format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: {name}}}\n---\n")
@@ -50,11 +50,7 @@ fn an_overlay_is_built_as_by_kustomize() {
     let overlay = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/authoring/kustomize/prod");
     let mut out = Vec::new();
     let mut err = Vec::new();
-    podlab::cli::main(
-        ["podlab", "kubectl", "--", "kustomize", overlay].map(Into::into),
-        &mut out,
-        &mut err,
-    );
+    cli_main(["podlab", "kubectl", "--", "kustomize", overlay].map(Into::into), &mut out, &mut err);
     assert_eq!(String::from_utf8(out).unwrap(), include_str!("kustomize/prod.out"));
 }
 

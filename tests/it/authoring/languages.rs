@@ -1,11 +1,11 @@
 //! Lessons in languages that podlab itself does not speak.
 
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use podlab::scenario::lint_text;
 
 use super::{Folder, assert_has, lesson_with};
-use crate::harness::{program, slow};
+use crate::harness::{isolated, program, slow};
 
 const BILINGUAL: [(&str, &str); 2] = [
     ("title: Small", "title: {de: Klein, en: Small}"),
@@ -19,7 +19,7 @@ fn findings(changes: &[(&str, &str)]) -> String {
 
 /// What the plain mode prints at the start of `a.yaml`.
 fn played(folder: &Folder, locale: &str, options: &[&str]) -> String {
-    let output = Command::new(program())
+    let output = isolated(program())
         .args(["play", "--plain", "a.yaml"])
         .args(options)
         .current_dir(folder.0.path())

@@ -18,7 +18,7 @@ use std::ffi::OsString;
 
 use podlab::scenario::lint_text;
 
-use crate::harness::slow;
+use crate::harness::{cli_main, slow};
 
 /// A small lesson, which tests change.
 const LESSON: &str = "\
@@ -69,7 +69,7 @@ impl Folder {
             .map(|word| OsString::from(word.replace('@', &folder)));
         let mut out = Vec::new();
         let mut err = Vec::new();
-        let code = podlab::cli::main(words, &mut out, &mut err);
+        let code = cli_main(words, &mut out, &mut err);
         format!(
             "{}[exit {code}]",
             String::from_utf8([out, err].concat()).unwrap().replace(&folder, "")

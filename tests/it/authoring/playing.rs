@@ -5,7 +5,7 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab::cli::play::{Options, app};
+use podlab::cli::play::Options;
 use podlab::engine::SimDuration;
 use podlab::scenario::load;
 use podlab::scenario::spec::Solution;
@@ -15,7 +15,7 @@ use podlab::tui::author_pane::AuthorMode;
 use podlab::tui::theme::Theme;
 
 use super::{Folder, LESSON, assert_has, lesson_with};
-use crate::harness::slow;
+use crate::harness::{new_app, slow};
 
 fn screen(app: &mut App) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, 80, 24));
@@ -42,7 +42,7 @@ fn a_saved_lesson_goes_on_at_the_same_instant() {
         progress: None,
         theme: Theme::detect(|_| None),
     };
-    let mut app = app(Some(Arc::new(load("a.yaml", LESSON).unwrap())), options).unwrap();
+    let mut app = new_app(Some(Arc::new(load("a.yaml", LESSON).unwrap())), options).unwrap();
     app.show_author_pane(AuthorMode::Watch);
     enter(app.session_mut().unwrap(), r#"patch cm settings -p '{"data":{"mode":"quick"}}'"#);
     let now = app.session().unwrap().now();

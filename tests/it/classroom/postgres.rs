@@ -2,16 +2,16 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::TcpListener;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 
 use super::server::{LESSON, Postgres};
-use crate::harness::{program, slow};
+use crate::harness::{isolated, program, slow};
 
 /// "ok" if a class begins, or else the error. Files are looked for in the folder of PostgreSQL.
 pub(super) fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &str)]) -> String {
-    let mut command = Command::new(program());
+    let mut command = isolated(program());
     command
         .args(["classroom", "--listen=127.0.0.1:0", LESSON, "--database", address])
         .current_dir(&postgres.folder);

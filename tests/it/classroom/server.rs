@@ -13,7 +13,7 @@ use tokio::runtime::Runtime;
 use podlab::class_server::client::{Address, Client};
 use podlab::class_server::tls::Trust;
 
-use crate::harness::{Judge, program, real};
+use crate::harness::{Judge, isolated, program, real};
 
 pub(super) const LESSON: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
@@ -43,7 +43,7 @@ impl Server {
         let own = folder.join("lesson.yaml");
         let first = if own.exists() { &own } else { Path::new(LESSON) };
         let is_whole = arguments.first().is_some_and(|it| it.as_ref() == NO_FIRST_LESSON);
-        let mut command = Command::new(program());
+        let mut command = isolated(program());
         command
             .args(["classroom", "--lang", "en", "--listen", address])
             .args((!is_whole).then_some(first))

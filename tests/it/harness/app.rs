@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use podlab::cli::play::{Options, app};
+use podlab::cli::play::Options;
 use podlab::cluster::Input;
 use podlab::scenario::Scenario;
 use podlab::tui::screenshot::Keys;
@@ -12,12 +12,14 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
 use podlab_tui::screenshot::run_keys_on;
 
+use super::new_app;
+
 pub(crate) fn at_home() -> App {
     app_with(None)
 }
 
 pub(crate) fn app_with(scenario: Option<Arc<Scenario>>) -> App {
-    app(
+    new_app(
         scenario,
         Options {
             seed: 1,

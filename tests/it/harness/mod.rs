@@ -3,6 +3,7 @@
 
 mod app;
 mod cluster;
+mod environment;
 mod judges;
 mod lesson;
 mod memo;
@@ -17,6 +18,7 @@ pub(crate) use cluster::{
     api_server, apply_ok, boot, booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait,
     wait_until,
 };
+pub(crate) use environment::{cli_main, isolated, isolated_in_terminal, new_app};
 pub(crate) use judges::{Judge, real};
 pub(crate) use lesson::{lesson_start, play_solution, small_lesson};
 pub(crate) use memo::Memo;

@@ -1,7 +1,8 @@
 //! The program as users start it.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+
+use super::isolated;
 
 /// What `podlab kubectl` says after a change.
 pub(crate) const NEW_CLUSTER: &str = "note: each call has a new cluster, so this change is gone \
@@ -17,11 +18,10 @@ pub(crate) fn program() -> PathBuf {
 /// Runs the program in `folder`, which is its data folder too. Returns the exit code and all that
 /// it printed.
 pub(crate) fn podlab(folder: &Path, line: &str) -> (i32, String) {
-    let output = Command::new(program())
+    let output = isolated(program())
         .args(line.split(' '))
         .current_dir(folder)
         .env("PODLAB_DATA", folder)
-        .env_remove("CLICOLOR_FORCE")
         .output()
         .unwrap();
     (

@@ -3,13 +3,13 @@
 use std::io::{Read, Write};
 use std::path::Path;
 use std::process::Command;
-use std::sync::mpsc::{self, Receiver};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
 use portable_pty::{ChildKiller, CommandBuilder, PtyPair, PtySize, native_pty_system};
 
-use super::program;
+use super::{isolated_in_terminal, program};
 
 /// The program ends after this time, so that a text that never comes fails the test instead of
 /// blocking it.
@@ -17,14 +17,9 @@ const TIME_LIMIT: Duration = Duration::from_secs(90);
 
 /// The program in `folder`, which is its data folder too, for a pseudo-terminal.
 pub(crate) fn command(folder: &Path, line: &str) -> CommandBuilder {
-    let mut command = CommandBuilder::new(program());
-    if cfg!(unix) {
-        let alarm = format!("alarm {}; exec @ARGV", TIME_LIMIT.as_secs());
-        command.get_argv_mut().splice(..0, ["perl", "-e", &alarm].map(Into::into));
-    }
+    let mut command = isolated_in_terminal(program());
     command.args(line.split_whitespace().chain(["--lang", "en"]));
     command.cwd(folder);
-    command.env("TERM", "xterm-256color");
     command.env("PODLAB_DATA", folder);
     // A backtrace would scroll the message of a panic off the screen.
     command.env("RUST_BACKTRACE", "0");
@@ -85,19 +80,19 @@ impl Terminal {
         let input = master.take_writer().unwrap();
         let (process_id, killer) = (child.process_id().unwrap(), child.clone_killer());
 
-        // Windows has no alarm that a program inherits.
-        if cfg!(windows) {
-            let mut killer = child.clone_killer();
-            thread::spawn(move || {
-                thread::sleep(TIME_LIMIT);
-                drop(killer.kill());
-            });
-        }
+        let (running, finished) = mpsc::channel::<()>();
+        let mut watchdog = child.clone_killer();
+        thread::spawn(move || {
+            if finished.recv_timeout(TIME_LIMIT) == Err(RecvTimeoutError::Timeout) {
+                kill(process_id, &mut *watchdog);
+            }
+        });
 
         // On Windows, closing the terminal ends the program, and nothing else ends the output.
         let (end, ended) = mpsc::channel();
         thread::spawn(move || {
             child.wait().unwrap();
+            drop(running);
             end.send(()).unwrap();
             drop(master);
         });
@@ -150,6 +145,7 @@ impl Terminal {
         regex::Regex::new(r"\x1b\[3\d[;m]").unwrap().is_match(&formatted)
     }
 
+    #[cfg(unix)]
     pub(crate) fn process_id(&self) -> u32 {
         self.process_id
     }
@@ -177,24 +173,26 @@ impl Drop for Terminal {
             return;
         }
 
-        if cfg!(unix) {
-            // The killer would send SIGHUP, on which podlab saves its work.
-            let line = format!("kill -9 {}", self.process_id());
-            Command::new("sh").args(["-c", &line]).output().unwrap();
-        } else {
-            // portable-pty 0.9 reports an error when this succeeds.
-            drop(self.killer.kill());
-        }
+        kill(self.process_id, &mut *self.killer);
         self.ended.recv().unwrap();
+    }
+}
+
+fn kill(process_id: u32, killer: &mut dyn ChildKiller) {
+    if cfg!(unix) {
+        // The killer would send SIGHUP, on which podlab saves its work.
+        Command::new("sh").args(["-c", &format!("kill -9 {process_id}")]).output().unwrap();
+    } else {
+        // portable-pty 0.9 reports an error when this succeeds.
+        drop(killer.kill());
     }
 }
 
 #[test]
 #[cfg(unix)]
 fn the_terminal_says_where_its_cursor_is() {
-    let mut command = CommandBuilder::new("perl");
-    let script = format!(r#"$| = 1; print "\nab\e[6n"; sleep {}"#, TIME_LIMIT.as_secs());
-    command.args(["-e", &script]);
+    let mut command = isolated_in_terminal("sh");
+    command.args(["-c", r"printf '\nab\033[6n'; read line"]);
     // The terminal echoes the answer.
     Terminal::run(command).sees("ab^[[2;3R");
 }

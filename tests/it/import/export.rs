@@ -11,7 +11,7 @@ use podlab::engine::SimDuration;
 use podlab::session::Session;
 use tempfile::TempDir;
 
-use crate::harness::{Judge, podlab, program, real, slow, small_lesson};
+use crate::harness::{Judge, isolated, podlab, program, real, slow, small_lesson};
 
 /// A data folder with the export in `out`, after these kubectl commands in `first-deployment`.
 fn exported(commands: &[&str]) -> TempDir {
@@ -139,7 +139,7 @@ fn with_a_real_busybox_the_programs_answer_and_stop_as_in_the_lessons() {
         for path in ready tea; do kubectl exec my-$name -- wget -qO- localhost:${it#*:}/$path; done
     done";
     let simulated =
-        Command::new(program()).args(["sh", "--in", "first-deployment", "-c", script]).output();
+        isolated(program()).args(["sh", "--in", "first-deployment", "-c", script]).output();
     let answers =
         servers.iter().flat_map(|it| ["/ready", "/tea"].map(|path| body(it.request(path))));
     assert_eq!(String::from_iter(answers), String::from_utf8(simulated.unwrap().stdout).unwrap());

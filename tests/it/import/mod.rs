@@ -16,7 +16,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-use crate::harness::{podlab, slow};
+use crate::harness::{isolated, podlab, slow};
 
 const SECRET: &str = "hunter2";
 const SAME_STATE: &str = "All are in the same state as in the dump.";
@@ -238,7 +238,7 @@ fn imported_context(folder: &TempDir) -> String {
     assert!(copy.args(["script", "kubectl"]).current_dir(folder).status().unwrap().success());
     fs::set_permissions(folder.path().join("kubectl"), fs::Permissions::from_mode(0o755)).unwrap();
 
-    let mut command = std::process::Command::new(crate::harness::program());
+    let mut command = isolated(crate::harness::program());
     command.args(["new", "it", "--from", "prod"]).current_dir(folder).env("PATH", folder.path());
     let output = command.output().unwrap();
     String::from_utf8([output.stdout, output.stderr].concat()).unwrap()

@@ -1,12 +1,11 @@
 //! The password in a user's folder gets into no report and no saved file, and names stay readable.
 
 use std::fs::{self, File};
-use std::process::Command;
 
 use tempfile::TempDir;
 
 use super::check::folder;
-use crate::harness::{podlab, program, slow};
+use crate::harness::{isolated, podlab, program, slow};
 
 const KUSTOMIZATION: &str = "resources: [a.yaml]\nsecretGenerator: [{name: login, envs: [.env]}]";
 const PASSWORD: &str = "hunter2-of-the-shop";
@@ -89,7 +88,7 @@ fn a_saved_experiment_has_placeholders_says_so_and_runs() {
     let data = application(PASSWORD, &format!("[ $password = {PASSWORD} ] && sleep 1d"));
     let typed = data.path().join("typed");
     fs::write(&typed, "fault sigterm\nsleep 60\nsave\nsleep 1\nsave sigterm-1.yaml\n").unwrap();
-    let played = Command::new(program())
+    let played = isolated(program())
         .args(["play", "--plain", "--from", "app", "--lang", "en"])
         .current_dir(data.path())
         .env("PODLAB_DATA", data.path())

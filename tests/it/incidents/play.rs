@@ -3,7 +3,7 @@
 use podlab::engine::SimDuration;
 use podlab::scenario::{Run, draw};
 
-use crate::harness::{podlab, program, slow, sweep};
+use crate::harness::{isolated, podlab, program, slow, sweep};
 
 #[slow]
 #[test]
@@ -50,7 +50,7 @@ fn a_folder_of_a_team_gets_a_mistake_and_a_complaint() {
  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: 'nginx:1.27'}]}}}}";
     std::fs::write(folder.path().join("web.yaml"), manifests).unwrap();
 
-    let mut command = std::process::Command::new(program());
+    let mut command = isolated(program());
     command.args(["play", "incident-network-1", "--plain", "--from"]).arg(folder.path());
     let output =
         command.env("PODLAB_DATA", folder.path().join("data")).env("LANG", "C").output().unwrap();
@@ -85,7 +85,7 @@ fn in_a_script_of_the_plain_mode_a_command_over_ssh_does_not_swallow_the_next_li
     let script = folder.path().join("script");
     std::fs::write(&script, "ssh node-2 systemctl is-active kubelet\necho afterwards\n").unwrap();
 
-    let mut command = std::process::Command::new(program());
+    let mut command = isolated(program());
     command.args(["play", "sandbox", "--plain"]).stdin(std::fs::File::open(script).unwrap());
     let text =
         String::from_utf8(command.env("PODLAB_DATA", folder.path()).output().unwrap().stdout)

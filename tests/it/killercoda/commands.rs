@@ -1,11 +1,9 @@
 //! `podlab test`, `lint` and `sh --in` with a folder.
 
-use std::process::Command;
-
 use serde_json::Value;
 
 use super::course;
-use crate::harness::{podlab, program};
+use crate::harness::{isolated, podlab, program};
 
 #[test]
 fn test_plays_solutions_past_watches_logins_and_editors() {
@@ -63,7 +61,7 @@ fn lint_names_what_a_course_needs() {
 fn a_script_begins_at_the_first_step_with_the_assets_in_place() {
     let script = "stat -c %a count.sh; cat /opt/conf/motto.txt; ssh node01 cat /srv/conf/motto.txt; \
                   check 2>&1; kubectl scale deployment shop --replicas=2; check";
-    let mut command = Command::new(program());
+    let mut command = isolated(program());
     let output = command.args(["sh", "--in", "shop", "-c", script]).current_dir(course()).output();
 
     insta::assert_snapshot!(String::from_utf8(output.unwrap().stdout).unwrap(), @r"

@@ -1,13 +1,11 @@
 //! What `podlab run` tells has happened in the cluster that was played, and no expectation is met
 //! because nothing was measured.
 
-use std::process::Command;
-
 use serde_json::Value;
 
 use super::command::folder_with;
 use super::experiments::{experiment, failures, run};
-use crate::harness::{podlab, program, slow};
+use crate::harness::{isolated, podlab, program, slow};
 
 /// Requires the exit code, and the phrases in this order. Returns the output in one line.
 #[track_caller]
@@ -203,7 +201,7 @@ fn the_report_fits_its_columns_in_ascii_also_with_many_pods_and_long_names() {
     let folder = folder_with("day.yaml", &text);
 
     for columns in [80, 120] {
-        let mut command = Command::new(program());
+        let mut command = isolated(program());
         command.args(["run", "day.yaml", "--lang", "en"]).current_dir(folder.path());
         command.env("PODLAB_ASCII", "1").env("COLUMNS", columns.to_string()).env("NO_COLOR", "1");
         let output = String::from_utf8(command.output().unwrap().stdout).unwrap();

@@ -4,12 +4,12 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::harness::program;
+use crate::harness::{isolated, program};
 
 /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of
 /// processor time.
 pub(super) fn podlab(folder: &Path, arguments: &[&str]) -> Command {
-    let mut command = Command::new("sh");
+    let mut command = isolated("sh");
     command
         .args(["-c", "ulimit -v 2097152 && ulimit -t 300 && exec \"$@\"", "sh"])
         .arg(program())

@@ -5,7 +5,7 @@ use podlab::cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePoo
 use podlab::network::Mode;
 
 use super::trace_from;
-use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, cli_main, kubectl, kubectl_ok, wait};
 
 /// Three servers that respond with their hostname, and a client Pod.
 const SHOP: &str = "\
@@ -296,7 +296,7 @@ fn a_server_sees_the_client_only_where_no_node_stands_in_between() {
 fn iptables_grow_with_the_cluster_and_the_others_with_the_change() {
     let mut out = Vec::new();
     let mut err = Vec::new();
-    let code = podlab::cli::main(
+    let code = cli_main(
         ["podlab", "proxies"].into_iter().map(std::ffi::OsString::from),
         &mut out,
         &mut err,

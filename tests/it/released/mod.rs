@@ -12,7 +12,7 @@ mod teaching;
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -25,7 +25,7 @@ use podlab_session::review::Log;
 use podlab_tui::app::course;
 
 use crate::classroom::server::Server;
-use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, program, slow};
+use crate::harness::{Terminal, assert_shows, at_home, isolated, keys_in, podlab, program, slow};
 
 #[derive(Clone, Copy)]
 struct Release {
@@ -290,7 +290,7 @@ fn a_class_goes_on_with_its_results_and_its_seats() {
         let (command, expected) = release.at_the_seat;
         fs::write(data.path().join("typed"), format!("{command}\n")).unwrap();
 
-        let output = Command::new(program())
+        let output = isolated(program())
             .args(["join", server.printed("Address"), release.class_code, "--plain"])
             .args(["--fingerprint", server.printed("Certificate")])
             .env("PODLAB_DATA", data.path())

@@ -70,8 +70,7 @@ fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
     let folder = folder_with(LESSON);
     let shell = folder.path().join("shell");
     // A trap would not run during a `read` that begins just after the signal has come.
-    let script =
-        "#!/bin/sh\ntrap : INT; perl -e '$| = 1; print q(waiting); sleep'; echo stopped; read a";
+    let script = "#!/bin/sh\ntrap : INT; echo waiting | cat - /dev/tty; echo stopped; read a";
     fs::write(&shell, script).unwrap();
     fs::set_permissions(&shell, fs::Permissions::from_mode(0o755)).unwrap();
 

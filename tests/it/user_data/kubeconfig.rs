@@ -9,7 +9,7 @@ use std::process::{Child, Command, Stdio};
 use serde_json::{Value, json};
 
 use super::{LESSON, folder_with, names, read, send_signal};
-use crate::harness::{Judge, needs, podlab, program, real, slow};
+use crate::harness::{Judge, isolated, needs, podlab, program, real, slow};
 
 /// Its user has the name that podlab's has in a file of its own.
 const WORK: &str = "\
@@ -32,7 +32,7 @@ struct Served(Child);
 
 impl Served {
     fn start(folder: &Path) -> Self {
-        let mut command = Command::new(program());
+        let mut command = isolated(program());
         command.args(["serve", "flag.yaml", "--kubeconfig", "kube/config"]).current_dir(folder);
         let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().unwrap();
 

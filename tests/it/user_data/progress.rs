@@ -5,14 +5,14 @@ use std::path::Path;
 use std::sync::Arc;
 
 use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::cli::play::{Options, app};
+use podlab::cli::play::Options;
 use podlab::cli::progress_file::ProgressFile;
 use podlab::session::{Progress, ProgressStore};
 use podlab::tui::App;
 use podlab::tui::theme::Theme;
 
 use super::{LESSON, folder_with, names, read};
-use crate::harness::{assert_shows, keys_in, press};
+use crate::harness::{assert_shows, keys_in, new_app, press};
 
 const SOLVE: &str = "'create configmap flag' enter wait:1s";
 
@@ -20,7 +20,7 @@ fn at_home(data: &Path) -> App {
     let progress = Some(data.join("progress.json"));
     let options =
         Options { seed: 1, speed: 1_000, language: None, progress, theme: Theme::detect(|_| None) };
-    let mut app = app(None, options).unwrap();
+    let mut app = new_app(None, options).unwrap();
     app.keep_attempts_in(Box::new(AttemptFolder::new(data.join("attempts"))));
     app
 }

@@ -3,11 +3,11 @@
 use insta::assert_snapshot;
 use serde_json::Value;
 
-use crate::harness::{program, slow};
+use crate::harness::{isolated, program, slow};
 
 /// The exit code, and both streams.
 fn podlab(arguments: &[&str]) -> (i32, String) {
-    let output = std::process::Command::new(program()).args(arguments).output().unwrap();
+    let output = isolated(program()).args(arguments).output().unwrap();
     let text = [output.stdout, output.stderr].concat();
     (output.status.code().unwrap(), String::from_utf8(text).unwrap())
 }
@@ -61,7 +61,7 @@ fn a_command_of_the_timeline_was_not_typed_at_the_prompt() {
 #[test]
 fn a_command_of_dcim_is_named_as_the_root() {
     let why = |lesson: &str, script: &str| {
-        let mut command = std::process::Command::new(program());
+        let mut command = isolated(program());
         command.env("PODLAB_SIZE", "small").args(["sh", "--in", lesson, "-c", script]);
         let text = String::from_utf8(command.output().unwrap().stdout).unwrap();
         text.lines()

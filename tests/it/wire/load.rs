@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
@@ -22,7 +22,7 @@ use podlab::engine::Sort;
 use serde_json::json;
 use tokio::sync::watch;
 
-use crate::harness::slow;
+use crate::harness::{isolated, slow};
 
 /// Each watch covers one of these namespaces.
 const NAMESPACES: usize = 20;
@@ -60,7 +60,7 @@ impl Server {
         let folder = tempfile::tempdir().unwrap();
         let program =
             std::env::var("PODLAB").unwrap_or_else(|_| env!("CARGO_BIN_EXE_podlab").to_owned());
-        let mut child = Command::new(program)
+        let mut child = isolated(program)
             .args(["serve", "--nodes", "3", "--kubeconfig"])
             .arg(folder.path().join("config"))
             .stdin(Stdio::piped())

@@ -27,13 +27,14 @@ mod terminal;
 use std::io::Write;
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use crate::harness::isolated;
 use podlab::cluster::{ClusterSpec, NodePool};
 use podlab::session::Session;
 use podlab::wire::identity::Identity;
@@ -133,7 +134,7 @@ impl ServedCluster {
     }
 
     fn spawn(&self, command: &str, stdin: &str) -> CommandOutput {
-        let mut child = Command::new("sh")
+        let mut child = isolated("sh")
             .args(["-c", command])
             .envs(self.env_vars())
             .current_dir(self.folder.path())

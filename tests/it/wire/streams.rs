@@ -3,7 +3,7 @@
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::time::Duration;
 
 use podlab::engine::{Journal, SimDuration, Sort};
@@ -12,7 +12,7 @@ use podlab::session::{Input, Session};
 
 use super::ServedCluster;
 use super::socket::Socket;
-use crate::harness::{Judge, needs, real, slow};
+use crate::harness::{Judge, isolated, needs, real, slow};
 
 /// What kubectl says before it shows what an attached container writes.
 const HINT: &str = "try pressing enter.";
@@ -41,7 +41,7 @@ struct BackgroundKubectl {
 
 impl BackgroundKubectl {
     fn start(served: &ServedCluster, line: &str) -> Self {
-        let mut child = Command::new("sh")
+        let mut child = isolated("sh")
             .args(["-c", &format!("exec \"$KUBECTL\" {line} 2>&1")])
             .envs(served.env_vars())
             .stdin(Stdio::null())

@@ -4,9 +4,10 @@ use std::io::{Read, Write};
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use portable_pty::{CommandBuilder, PtySize, native_pty_system};
+use portable_pty::{PtySize, native_pty_system};
 
 use super::{CommandOutput, ServedCluster};
+use crate::harness::isolated_in_terminal;
 
 const SIZE: PtySize = PtySize { rows: 24, cols: 80, pixel_width: 0, pixel_height: 0 };
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -16,7 +17,7 @@ impl ServedCluster {
     /// output.
     pub(super) fn in_terminal(&self, line: &str, keys: &[(&str, &str)]) -> CommandOutput {
         let pair = native_pty_system().openpty(SIZE).unwrap();
-        let mut command = CommandBuilder::new("sh");
+        let mut command = isolated_in_terminal("sh");
         command.args(["-c", &format!("exec \"$KUBECTL\" {line}")]);
         for (name, value) in self.env_vars() {
             command.env(name, value);

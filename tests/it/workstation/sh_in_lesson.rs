@@ -1,13 +1,13 @@
 //! `podlab sh --in`: the streams and the exit code of the script are the program's.
 
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
-use crate::harness::program;
+use crate::harness::{isolated, program};
 
 /// The exit code, standard output and standard error.
 fn sh(arguments: &[&str], input: &[u8]) -> (i32, Vec<u8>, String) {
-    let mut command = Command::new(program());
+    let mut command = isolated(program());
     command.args(["sh", "--in", "hello-pod"]).args(arguments);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
 

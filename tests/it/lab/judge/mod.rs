@@ -17,12 +17,11 @@ mod witness;
 
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use podlab_network::load::LoadStats;
 use serde_json::Value;
 
-use crate::harness::{program, slow, sweep};
+use crate::harness::{isolated, program, slow, sweep};
 use case::Case;
 use testimony::{Period, SLACK, Testimony};
 use twins::Twin;
@@ -98,7 +97,7 @@ impl Trial {
     /// Fails if the program gives no report.
     fn hold(case: Case, file: &Path) -> Result<Self, String> {
         std::fs::write(file, case.yaml()).unwrap();
-        let mut command = Command::new(program());
+        let mut command = isolated(program());
         command.arg("run").arg(file).args([
             "--seed",
             &case.seed.to_string(),
