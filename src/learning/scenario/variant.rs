@@ -120,6 +120,9 @@ fn apply(patch: &Value, document: &mut Value) -> Result<(), String> {
         }
 
         is_found = true;
+        if kind == "Secret" {
+            remove_overridden_strings(object, patch);
+        }
         *object = match Kind::from_word(kind) {
             Some(_) => apply_strategic(object, patch, Schema::for_kind(kind))
                 .map_err(|it| it.to_string())?,
@@ -154,6 +157,19 @@ fn apply(patch: &Value, document: &mut Value) -> Result<(), String> {
         none => *none = json!([patch]),
     }
     Ok(())
+}
+
+/// The API server lets `stringData` override `data`, and stores only `data`. A patch of `data`
+/// therefore changes a stored Secret, but would have no effect on its manifest.
+fn remove_overridden_strings(secret: &mut Value, patch: &Value) {
+    let Some(Value::Object(strings)) = secret.get_mut("stringData") else { return };
+    match patch.get("data") {
+        Some(Value::Object(data)) if !data.contains_key("$patch") => {
+            strings.retain(|key, _| !data.contains_key(key))
+        }
+        Some(_) => strings.clear(),
+        None => {}
+    }
 }
 
 pub(crate) fn flaw(spec: &ScenarioSpec, document: &Value) -> Option<Flaw> {

@@ -2,9 +2,10 @@
 
 use serde_json::Value;
 
+use super::command::folder_with;
 use super::experiments::{experiment, failures, run};
 use super::results::tells;
-use crate::harness::slow;
+use crate::harness::{podlab, slow};
 
 fn with_four_pods(spec: &str) -> String {
     experiment(spec).replace("  selector: {matchLabels", "  replicas: 4\n  selector: {matchLabels")
@@ -200,4 +201,18 @@ fn the_names_and_files_of_other_tools_get_a_pointer() {
     );
     let chaos = "apiVersion: chaos-mesh.org/v1alpha1\nkind: NetworkChaos\nmetadata: {name: a}\nspec: {action: delay}\n";
     tells(chaos, 2, &["Chaos Mesh", "break: slow"]);
+}
+
+#[test]
+fn a_variant_patches_the_data_of_a_secret_that_was_written_with_string_data() {
+    let spec = r#"duration: 6s
+  manifests: [{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: old, b: old, c: old}}]
+  timeline: [{at: 1s, check: "get('Secret', 'default', 'key').data == {'a': 'bmV3', 'c': 'b2xk'}"}]
+  variants: [{name: new, patches: [{kind: Secret, metadata: {name: key}, data: {a: bmV3, b: null}}]}]"#;
+    let folder = folder_with("day.yaml", &experiment(spec));
+
+    let (_, output) = podlab(folder.path(), "run day.yaml -o json");
+    let result: Value = serde_json::from_str(output.lines().last().unwrap()).unwrap();
+    assert_eq!(result["variants"][0]["runs"][0]["met"], false);
+    assert_eq!(result["variants"][1]["runs"][0]["met"], true);
 }
