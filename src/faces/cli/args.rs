@@ -101,6 +101,9 @@ pub struct Run {
     /// For an experiment: play its timeline with podlab's protections too, as further variants.
     #[arg(long, conflicts_with = "until")]
     pub suggest: bool,
+    /// For an experiment: exit with 1 if there are warnings, such as a rollout that never finishes.
+    #[arg(long)]
+    pub strict: bool,
     /// For an experiment: also write a report, as one page (FILE.html) or as JUnit (FILE.xml). May be
     /// given twice.
     #[arg(long, value_name = "FILE")]

@@ -54,6 +54,13 @@ pub(crate) fn run(
         )));
     }
 
+    if args.strict {
+        return Err(Failure::input(format!(
+            "--strict is for experiments; to check a lesson, run `podlab test --strict {}`",
+            args.scenario
+        )));
+    }
+
     let commands = commands(args, &scenario)?;
     let _progress = out.progress(Doing::Simulating(Language::English))?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;

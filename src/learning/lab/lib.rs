@@ -57,7 +57,8 @@ mod verdict;
 mod watch;
 
 pub use account::{
-    Account, ClientCount, Ending, Harm, HarmKind, Measure, Outcome, Unmeasured, whole_seconds,
+    Account, ClientCount, Ending, Harm, HarmKind, Measure, Outcome, Unmeasured, Warning,
+    whole_seconds,
 };
 pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range, Series};
 pub use experiment::{CommandRun, Item, LiveProgramme, Programme, suggestions, variants};

@@ -14,6 +14,7 @@ mod questions;
 mod report_files;
 mod results;
 mod traffic_spike;
+mod warnings;
 
 use std::sync::{Arc, LazyLock};
 

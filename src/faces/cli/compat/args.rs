@@ -294,6 +294,7 @@ impl Run {
             // This type has no other way to ask for them.
             events: true,
             suggest: false,
+            strict: false,
             report: Vec::new(),
             output: self.output,
         }

@@ -41,11 +41,13 @@ pub(crate) fn run(
 ) -> Result<u8, Failure> {
     let reports: Vec<_> =
         args.report.iter().map(|it| ReportPath::new(it)).collect::<Result<_, _>>()?;
+    let mut warnings = Vec::new();
     for finding in lint(&scenario) {
         if finding.path.starts_with("spec.variants") {
             return Err(Failure::input(as_load_error(finding)));
         } else if finding.path.contains("timeline") {
             // Lines that race each other would otherwise look like a result.
+            warnings.push(finding.message.clone());
             warn(as_load_error(finding));
         }
     }
@@ -76,7 +78,14 @@ pub(crate) fn run(
         }
     }
 
-    let code = exit_code(&programme);
+    warnings.extend(results::warnings(locale, &programme).into_iter().map(|warning| warning.text));
+    let mut code = exit_code(&programme);
+    let mut conclusion = results::conclusion(locale, &programme);
+    if code == 0 && args.strict && !warnings.is_empty() {
+        code = NOT_MET;
+        conclusion = Some(Sentence::new(locale.text("experiment-strict-failed"), Meaning::Bad));
+    }
+
     if is_text {
         write_course(&programme, page)?;
         table::write(&programme, page)?;
@@ -88,9 +97,10 @@ pub(crate) fn run(
         write_variants(args, &programme, &columns, page)?;
         write_next_steps(args, &programme, page)?;
         page.sentences("", &results::ending(locale, &programme))?;
-        page.sentences("", results::conclusion(locale, &programme).as_slice())?;
+        page.sentences("", conclusion.as_slice())?;
     } else {
         let mut fields = document::programme(&programme, code == 0, locale);
+        fields["warnings"] = warnings.clone().into();
         fields["assumed"] = assumptions::sentences(locale, &start).into();
         fields["variants"] =
             columns.iter().map(|it| document::column(it, &programme, locale)).collect();
@@ -99,16 +109,18 @@ pub(crate) fn run(
 
     for report in reports {
         if report.is_junit {
-            report.write(&junit::of(locale, &programme))?;
+            report.write(&junit::of(locale, &programme, &warnings, args.strict))?;
         } else {
             let mut command = format!(
                 "podlab run {}{}",
                 place(args),
                 if args.suggest { " --suggest" } else { "" }
             );
+            command.extend(args.strict.then_some(" --strict"));
             command.extend(args.until.map(|span| format!(" --until {span}")));
             report.write(
                 &report_file::of_experiment(locale, &programme, &start, &columns)
+                    .with_verdict(conclusion.clone())
                     .into_file(Some(&command)),
             )?;
         }

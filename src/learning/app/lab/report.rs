@@ -236,6 +236,7 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
         Ending::Recovered { .. }
             if !outcome.harms.is_empty()
                 || account.doubt.is_some()
+                || account.warning.is_some()
                 || outcome.requests_lost.gap == Some(Unmeasured::Unreached) =>
         {
             Vec::new()

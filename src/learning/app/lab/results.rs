@@ -1,7 +1,9 @@
 //! An entry of an experiment in words: its title, its account at the times of the file, and its row
 //! in the closing table.
 
-use podlab_lab::{Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict};
+use podlab_lab::{
+    Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict, Warning,
+};
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
@@ -288,6 +290,19 @@ pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
     (!verdicts.is_empty()).then(|| Sentence::new(locale.with(id, &values), meaning))
 }
 
+/// Returns a sentence for each entry that may not have tested what its author meant.
+#[must_use]
+pub fn warnings(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
+    let sentence = |item: &Item| {
+        let id = match item.warning()? {
+            Warning::StuckRollout => "experiment-warning-stuck-rollout",
+            Warning::NothingChanged => "experiment-warning-nothing-changed",
+        };
+        Some(Sentence::new(locale.sentence(id, &[("clock", &clock(item))]), Meaning::Warning))
+    };
+    programme.items.iter().filter_map(sentence).collect()
+}
+
 /// What the visitors have lost in all, and the [`conclusion`].
 #[must_use]
 pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
@@ -296,7 +311,11 @@ pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
     let meaning = if requests.lost == 0 { Meaning::Good } else { Meaning::Bad };
     let total = (requests.sent > 0)
         .then(|| Sentence::new(locale.sentence("experiment-in-all", &values), meaning));
-    total.into_iter().chain(conclusion(locale, programme)).collect()
+    total
+        .into_iter()
+        .chain(warnings(locale, programme))
+        .chain(conclusion(locale, programme))
+        .collect()
 }
 
 /// How the cluster stands, why, and what the whole run was expected to cost.
@@ -313,5 +332,6 @@ pub fn ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
             meaning,
         ));
     }
+    sentences.extend(warnings(locale, programme));
     sentences
 }

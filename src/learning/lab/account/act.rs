@@ -14,6 +14,14 @@ use crate::recording::{Fact, Recording};
 /// The controllers have answered a command by then.
 const ECHO: SimDuration = SimDuration::from_secs(2);
 
+/// Why a successful command changed nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum NoChange {
+    /// The object already had the requested state.
+    AlreadySet,
+    NothingMatched,
+}
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Act {
     pub(crate) at: SimTime,
@@ -23,8 +31,8 @@ pub(crate) struct Act {
     pub(crate) aims: Vec<ObjectKey>,
     /// Like `kubectl get`. Nothing is ever charged to such an act.
     pub(crate) only_looks: bool,
-    /// Whether its commands were to change something, and have named nothing that they changed.
-    pub(crate) is_silent: bool,
+    /// Set if its commands were meant to change something, and did not.
+    pub(crate) no_change: Option<NoChange>,
     /// When its commands ended; `None` while they run.
     pub(crate) done_at: Option<SimTime>,
     /// When somebody has tried to repair it.

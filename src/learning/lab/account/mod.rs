@@ -18,12 +18,12 @@ use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::Symptom;
 
-pub(crate) use act::Act;
+pub(crate) use act::{Act, NoChange};
 pub use ending::Ending;
 pub(crate) use ending::{CALM, COMMAND_TIME_MAX, PATIENCE};
 pub use harm::{Harm, HarmKind};
 pub(crate) use outcome::latency;
-pub use outcome::{Measure, Outcome, Unmeasured, whole_seconds};
+pub use outcome::{Measure, Outcome, Unmeasured, Warning, whole_seconds};
 
 use crate::recorder::{Findings, Recorder};
 use crate::recording::{Ailment, Fact, Name, Recording, Told, tell};
@@ -60,6 +60,7 @@ pub struct Account {
     pub is_disturbance: bool,
     /// Why good figures prove nothing.
     pub doubt: Option<Unmeasured>,
+    pub warning: Option<Warning>,
     /// When the focus had all its Pods again, whatever has become of others.
     pub(crate) focus_recovered_after: Option<SimDuration>,
     pub(crate) is_running: bool,
@@ -144,6 +145,7 @@ impl Account {
             stand_in_start: SimDuration::ZERO,
             is_disturbance: is_disturbance(share, &lines, focus.as_ref()),
             doubt: doubt(share, focus.as_ref()),
+            warning: warning(share),
             focus_recovered_after: focus_well_at.map(|it| it.since(act.at)),
             is_running: act.done_at.is_none(),
             ending: course.ending,
@@ -184,21 +186,34 @@ fn is_disturbance(share: &Share<'_>, lines: &[Told], focus: Option<&ObjectKey>) 
         || is_fault && lines.len() > 1
 }
 
+fn no_change(share: &Share<'_>) -> Option<NoChange> {
+    let is_calm = share.stops.is_empty()
+        && share.spells.iter().all(|spell| spell.ailment == Ailment::Starting);
+    share.act.no_change.filter(|_| is_calm)
+}
+
+fn is_rollout_stuck(share: &Share<'_>) -> bool {
+    share.with(Ailment::RollingOut).any(Spell::lasts)
+}
+
+fn warning(share: &Share<'_>) -> Option<Warning> {
+    if no_change(share) == Some(NoChange::AlreadySet) {
+        return Some(Warning::NothingChanged);
+    }
+    (share.act.plan.is_none() && is_rollout_stuck(share)).then_some(Warning::StuckRollout)
+}
+
 fn doubt(share: &Share<'_>, focus: Option<&ObjectKey>) -> Option<Unmeasured> {
     let Share { recording, act, .. } = *share;
     if act.plan.is_none() && act.has_check_failed {
         return Some(Unmeasured::CommandFailed);
     }
-    if act.is_silent
-        && share.stops.is_empty()
-        && share.spells.iter().all(|it| it.ailment == Ailment::Starting)
-    {
+    if no_change(share) == Some(NoChange::NothingMatched) {
         return Some(Unmeasured::NothingMatched);
     }
 
     // A failure such as `pending` is meant to block its rollout. One that has only a check is a drain.
-    let is_rollout_blocked =
-        !act.needs_repair() && share.with(Ailment::RollingOut).any(Spell::lasts);
+    let is_rollout_blocked = act.plan.is_some() && !act.needs_repair() && is_rollout_stuck(share);
     let is_drain_blocked = match &act.plan {
         Some(plan) => {
             plan.failure.run.is_empty() && (act.has_check_failed || act.done_at.is_none())

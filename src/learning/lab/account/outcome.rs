@@ -53,7 +53,7 @@ pub enum Unmeasured {
     Unfinished,
     /// A command that should have caused it has failed.
     CommandFailed,
-    /// Its commands have succeeded, and changed nothing.
+    /// Its commands succeeded, but matched no object.
     NothingMatched,
     /// Its rollout or its drain has never finished.
     Blocked,
@@ -76,6 +76,15 @@ pub enum Unmeasured {
     Lasts,
     /// Something else has done the same harm meanwhile, and may hide the failure's.
     Hidden,
+}
+
+/// Why a result is true, but may not be what the author meant to test.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Warning {
+    /// A command started a rollout that never finished.
+    StuckRollout,
+    /// The commands found their objects already in the requested state.
+    NothingChanged,
 }
 
 impl Measure {

@@ -271,7 +271,11 @@ fn no_expectation_is_met_because_nothing_has_happened() {
     assert_eq!(first_gap(&calm, act(), none_lost()), None);
     assert_eq!(first_gap(&Day::new(), act(), none_lost()), Some(Unmeasured::NoVisitors));
     assert_eq!(
-        first_gap(&calm, Act { is_silent: true, ..act() }, none_lost()),
+        first_gap(
+            &calm,
+            Act { no_change: Some(super::NoChange::NothingMatched), ..act() },
+            none_lost()
+        ),
         Some(Unmeasured::NothingMatched)
     );
     assert_eq!(
@@ -288,6 +292,7 @@ fn no_expectation_is_met_because_nothing_has_happened() {
         Replicas { wanted: 2, ready: 2, open_rollouts: 1, ..Replicas::default() },
     );
     blocked.0.set(at(10), web, State::Replicas(stuck), None);
-    assert_eq!(first_gap(&blocked, act(), none_lost()), Some(Unmeasured::Blocked));
+    assert_eq!(first_gap(&blocked, act(), none_lost()), None);
+    assert_eq!(blocked.accounts(&[act()])[0].warning, Some(super::Warning::StuckRollout));
     assert_eq!(first_gap(&blocked, act(), json!({"requestsLost": 0, "recovered": false})), None);
 }

@@ -11,7 +11,7 @@ use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
 use podlab_scenario::{Lesson, fault_syntax};
 
-use crate::account::{Account, Act, COMMAND_TIME_MAX, Unmeasured};
+use crate::account::{Account, Act, COMMAND_TIME_MAX, NoChange, Unmeasured, Warning};
 use crate::recorder::{Recorder, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
 use crate::rehearsal::LabError;
@@ -263,9 +263,10 @@ impl Item {
             }
             act.done_at = Some(now);
             let is_change = matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks;
-            let mut changes =
-                self.commands.iter().filter(|it| Effect::of(&it.line) == Effect::Change).peekable();
-            act.is_silent = is_change && changes.peek().is_some() && changes.all(names_no_change);
+            let changes = self.commands.iter().filter(|it| Effect::of(&it.line) == Effect::Change);
+            if is_change && let Some(reasons) = changes.map(no_change).collect::<Option<Vec<_>>>() {
+                act.no_change = reasons.into_iter().max();
+            }
         }
     }
 
@@ -369,6 +370,16 @@ impl Item {
             || has_harmed
     }
 
+    /// Returns its warning once it is over, unless its expectations show that this was intended.
+    #[must_use]
+    pub fn warning(&self) -> Option<Warning> {
+        let warning = self.account().filter(|_| self.is_over())?.warning?;
+        let is_meant_to_fail = self.cue.expect.is_some_and(|expect| {
+            expect.recovered == Some(false) || expect.check_failed == Some(true)
+        });
+        (warning != Warning::StuckRollout || !is_meant_to_fail).then_some(warning)
+    }
+
     /// One for each of its expectations. None is met before the account is complete.
     #[must_use]
     pub fn verdicts(&self) -> Vec<Verdict> {
@@ -387,21 +398,33 @@ impl Item {
 }
 
 /// kubectl names each object that it changes. What it runs elsewhere may be silent.
-fn names_no_change(command: &CommandRun) -> bool {
-    const VERBS: [&str; 12] = [
+fn no_change(command: &CommandRun) -> Option<NoChange> {
+    const VERBS: [&str; 13] = [
         "annotate", "apply", "cordon", "delete", "drain", "label", "patch", "replace", "rollout",
-        "scale", "set", "taint",
+        "scale", "set", "taint", "uncordon",
     ];
+    const UNCHANGED: [&str; 5] =
+        ["(no change)", " unchanged", " not labeled", " already cordoned", " already uncordoned"];
+    const SELECTORS: [&str; 4] = ["-l", "--selector", "--field-selector", "--all"];
 
     let has_word = |words: &[&str]| command.line.split_whitespace().any(|it| words.contains(&it));
-    let says_nothing = |line: &str| {
-        line.starts_with("No resources found")
-            || line.starts_with("Warning")
-            || line.ends_with("(no change)")
-            || line.ends_with(" unchanged")
-    };
-    has_word(&VERBS)
-        && !has_word(&["exec", "ssh", "fault"])
-        && !command.line.contains('>')
-        && command.output.lines().all(says_nothing)
+    if !has_word(&VERBS) || has_word(&["exec", "ssh", "fault"]) || command.line.contains('>') {
+        return None;
+    }
+
+    let mut reason = None;
+    for line in command.output.lines().filter(|line| !line.starts_with("Warning")) {
+        if line.starts_with("No resources found") {
+            reason = Some(NoChange::NothingMatched);
+        } else if UNCHANGED.iter().any(|ending| line.ends_with(ending)) {
+            reason.get_or_insert(NoChange::AlreadySet);
+        } else {
+            return None;
+        }
+    }
+
+    // `kubectl set` prints nothing for an unchanged object, and fails if a named one is missing.
+    let is_selector = |word: &str| SELECTORS.iter().any(|flag| word.starts_with(flag));
+    let is_named = has_word(&["set"]) && !command.line.split_whitespace().any(is_selector);
+    reason.or(Some(if is_named { NoChange::AlreadySet } else { NoChange::NothingMatched }))
 }

@@ -21,9 +21,19 @@ enum Ending {
     Error,
 }
 
+/// Each warning is a case too, which fails if `is_strict`.
 #[must_use]
-pub fn of(locale: &Locale, played: &Programme) -> String {
-    let (cases, suite) = (cases(locale, played), escaped(played.scenario.name()));
+pub fn of(locale: &Locale, played: &Programme, warnings: &[String], is_strict: bool) -> String {
+    let mut cases = cases(locale, played);
+    for warning in warnings {
+        let ending = if is_strict { Ending::Failure } else { Ending::Passed };
+        cases.push(Case { name: warning.clone(), ending, detail: warning.clone() });
+    }
+    document(played.scenario.name(), cases)
+}
+
+fn document(suite: &str, cases: Vec<Case>) -> String {
+    let suite = escaped(suite);
     let [failures, errors] = [Ending::Failure, Ending::Error]
         .map(|ending| cases.iter().filter(|it| it.ending == ending).count());
     let counts = format!(

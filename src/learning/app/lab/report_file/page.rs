@@ -28,6 +28,11 @@ impl<'l> Page<'l> {
         Self { locale, title: title.to_owned(), verdict, body: String::new() }
     }
 
+    #[must_use]
+    pub fn with_verdict(self, verdict: Option<Sentence>) -> Self {
+        Self { verdict, ..self }
+    }
+
     pub(super) fn heading(&mut self, text: &str) {
         self.body += &format!("<h2>{}</h2>\n", escaped(text));
     }
