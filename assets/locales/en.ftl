@@ -2020,6 +2020,7 @@ report-assumed = What podlab has assumed
 report-again = How to run it again
 report-origin = podlab { $version } has simulated this cluster. With the same files, this command gives the same result:
 report-written = The report is in { $file }.
+report-error = The run ended with an error.
 report-survival = What each workload survives
 variants-no-recovery = not by the end
 lanes-unchanged = Nothing in the cluster has changed.

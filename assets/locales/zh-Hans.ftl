@@ -1884,6 +1884,7 @@ report-assumed = podlab 的假设
 report-again = 如何再次执行
 report-origin = 这个集群由 podlab { $version } 模拟。使用相同的文件，这个命令会得到相同的结果：
 report-written = 报告已写入 { $file }。
+report-error = 运行因错误而结束。
 report-survival = 各工作负载能承受什么
 variants-no-recovery = 结束时仍未复原
 lanes-unchanged = 集群里没有任何变化。

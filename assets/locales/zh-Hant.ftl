@@ -1884,6 +1884,7 @@ report-assumed = podlab 的假設
 report-again = 如何再次執行
 report-origin = 這個叢集由 podlab { $version } 模擬。使用相同的檔案，這個指令會得到相同的結果：
 report-written = 報告已寫入 { $file }。
+report-error = 執行因錯誤而結束。
 report-survival = 各工作負載能承受什麼
 variants-no-recovery = 結束時仍未復原
 lanes-unchanged = 叢集裡沒有任何變化。

@@ -1,6 +1,6 @@
 //! `podlab export FOLDER`: writes the learner's application for a real cluster, with a README.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -84,7 +84,7 @@ fn played(name: Option<&str>) -> anyhow::Result<Option<Attempt>> {
 
 fn create(path: &Path, content: &str) -> anyhow::Result<()> {
     let made = fs::create_dir_all(super::files::folder_of(path));
-    made.and_then(|()| File::create_new(path)?.write_all(content.as_bytes()))
+    made.and_then(|()| super::files::create(path, content.as_bytes()))
         .with_context(|| path.display().to_string())
 }
 

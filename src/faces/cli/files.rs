@@ -95,6 +95,16 @@ pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     Ok(())
 }
 
+/// Creates a file that must not exist. If writing fails, as on a full disk, no part of it remains.
+pub(super) fn create(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let written = File::create_new(path)
+        .map(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()))?;
+    if written.is_err() {
+        std::fs::remove_file(path)?;
+    }
+    written
+}
+
 /// Under `sudo` the user's file would become root's. Others may not give files away, and then it is
 /// theirs.
 #[cfg(unix)]

@@ -34,6 +34,15 @@ pub(crate) fn run(
     language: Option<Language>,
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
+    run_scenario(args, language, out)
+        .inspect_err(|error| lab::report_error(&args.report, &args.scenario, error, language))
+}
+
+fn run_scenario(
+    args: &args::Run,
+    language: Option<Language>,
+    out: &mut Console<'_>,
+) -> Result<u8, Failure> {
     let scenario = sources::scenario(&args.scenario)?;
     let has_commands = args.solution.is_some() || args.script.is_some();
     if has_commands && is_stepless(&scenario) {

@@ -1,7 +1,6 @@
 //! The current folder, as the place to which the app saves new files.
 
-use std::fs::{self, File};
-use std::io::Write;
+use std::fs;
 
 use podlab_tui::app::computer::StartFolder;
 
@@ -18,7 +17,6 @@ impl StartFolder for CurrentFolder {
     }
 
     fn create(&self, file: &str, content: &[u8]) -> Result<(), String> {
-        let written = File::create_new(file).and_then(|mut it| it.write_all(content));
-        written.map_err(|error| format!("{file}: {error}"))
+        super::files::create(file.as_ref(), content).map_err(|error| format!("{file}: {error}"))
     }
 }

@@ -54,3 +54,52 @@ fn a_report_replaces_only_another_report() {
     assert_eq!(podlab(folder.path(), "break sigterm --report a.html").0, 0);
     assert!(fs::read_to_string(folder.path().join("a.html")).unwrap().contains("a preStop sleep"));
 }
+
+#[test]
+fn an_error_replaces_the_report_of_an_earlier_run() {
+    let text = experiment("duration: 1s");
+    let folder = folder_with("day.yaml", &text);
+    let run = || podlab(folder.path(), "run day.yaml --report r.xml --report r.html").0;
+    let read = |name| fs::read_to_string(folder.path().join(name)).unwrap();
+
+    assert_eq!(run(), 0);
+    assert_eq!(read("r.xml").matches("<testcase ").count(), 1);
+
+    fs::write(folder.path().join("day.yaml"), text.replace("containers", "contaners")).unwrap();
+    assert_eq!(run(), 2);
+    assert!(read("r.xml").contains(r#"errors="1""#));
+    assert!(read("r.xml").contains("contaners") && read("r.html").contains("contaners"));
+
+    assert_eq!(podlab(folder.path(), "break no-such-failure --report r.html").0, 2);
+    assert!(read("r.html").contains("no-such-failure"));
+}
+
+#[test]
+fn similar_entries_get_different_names_in_junit() {
+    let spec = "duration: 6s\n  timeline: [{at: 1s, check: 1 < 2}, {at: 1s, check: 1 < 2}]";
+    let folder = folder_with("day.yaml", &experiment(spec));
+    podlab(folder.path(), "run day.yaml --report r.xml");
+
+    let report = fs::read_to_string(folder.path().join("r.xml")).unwrap();
+    let cases =
+        Vec::from_iter(report.split("<testcase ").skip(1).map(|case| case.split('>').next()));
+    assert!(cases.len() == 2 && cases[0] != cases[1], "{report}");
+}
+
+#[test]
+#[cfg(unix)]
+fn a_report_that_cannot_be_written_leaves_the_earlier_one_intact() {
+    use crate::harness::{isolated, program};
+
+    let folder = folder_with("day.yaml", &experiment("duration: 1s"));
+    podlab(folder.path(), "run day.yaml --report r.html");
+    let earlier = fs::read(folder.path().join("r.html")).unwrap();
+
+    // With this limit, writes fail as they do on a full disk.
+    let script = r#"trap '' XFSZ; ulimit -f 0; exec "$0" run day.yaml --report r.html"#;
+    let output = isolated("sh").args(["-c", script]).arg(program()).current_dir(&folder).output();
+
+    assert_eq!(output.unwrap().status.code(), Some(2));
+    assert!(fs::read(folder.path().join("r.html")).unwrap() == earlier);
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 2);
+}

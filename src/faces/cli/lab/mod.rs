@@ -34,6 +34,7 @@ use super::progress_line::Doing;
 use super::repository::Repository;
 use super::sources;
 use report_path::ReportPath;
+pub(crate) use report_path::report_error;
 
 #[derive(Debug, Args)]
 pub(crate) struct Break {
@@ -85,6 +86,16 @@ struct Stage {
 }
 
 pub(crate) fn run(
+    args: &Break,
+    language: Option<Language>,
+    out: &mut Console<'_>,
+) -> Result<u8, Failure> {
+    let title = args.name.as_deref().unwrap_or("podlab break");
+    break_or_list(args, language, out)
+        .inspect_err(|error| report_error(args.report.as_slice(), title, error, language))
+}
+
+fn break_or_list(
     args: &Break,
     language: Option<Language>,
     out: &mut Console<'_>,

@@ -2,11 +2,38 @@
 
 use std::fs::{self, File};
 use std::io::{ErrorKind, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use podlab_app::lab::report_file::MARK;
+use podlab_app::lab::report_file::{self, MARK, junit};
+use podlab_app::locale::Locale;
+use podlab_scenario::Language;
 
-use crate::failure::Failure;
+use crate::failure::{Failure, warn};
+use crate::files::replace;
+
+/// Writes an error into each report, so that CI does not publish the result of an earlier run.
+pub(crate) fn report_error(
+    paths: &[PathBuf],
+    title: &str,
+    error: &Failure,
+    language: Option<Language>,
+) {
+    let message = error.to_string();
+    // A path that is refused holds no report of podlab's.
+    for report in paths.iter().filter_map(|path| ReportPath::new(path).ok()) {
+        let locale = Locale::new(language.unwrap_or(Language::English));
+        let text = if report.is_junit {
+            junit::of_error(&locale, title, &message)
+        } else {
+            report_file::of_error(&locale, title, &message)
+        };
+        if let Err(unwritten) = report.write(&text)
+            && unwritten.to_string() != message
+        {
+            warn(unwritten);
+        }
+    }
+}
 
 pub(super) struct ReportPath<'p> {
     pub(super) path: &'p Path,
@@ -33,6 +60,7 @@ impl<'p> ReportPath<'p> {
         match fs::symlink_metadata(self.path) {
             Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
             Ok(found) if !found.is_file() => {}
+            Ok(found) if found.len() == 0 => return Ok(()),
             _ => {
                 _ = File::open(self.path)
                     .and_then(|it| it.take(100).read_to_end(&mut beginning))
@@ -51,7 +79,7 @@ impl<'p> ReportPath<'p> {
     pub(super) fn write(&self, text: &str) -> Result<(), Failure> {
         // A run may take minutes.
         self.check_is_free()?;
-        fs::write(self.path, text).map_err(|error| self.refusal(&error))
+        replace(self.path, text.as_bytes()).map_err(|error| self.refusal(&error))
     }
 
     pub(super) fn refusal(&self, reason: &dyn std::fmt::Display) -> Failure {

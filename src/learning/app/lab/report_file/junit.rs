@@ -1,10 +1,12 @@
 //! The expectations of an experiment as JUnit XML, with one case for each.
 
+use podlab_engine::SortedSet;
 use podlab_lab::{Programme, Verdict};
 
 use super::MARK;
 use crate::handout::html;
 use crate::lab::results::{self, Summary};
+use crate::lab::standing;
 use crate::locale::Locale;
 
 struct Case {
@@ -29,7 +31,24 @@ pub fn of(locale: &Locale, played: &Programme, warnings: &[String], is_strict: b
         let ending = if is_strict { Ending::Failure } else { Ending::Passed };
         cases.push(Case { name: warning.clone(), ending, detail: warning.clone() });
     }
+
+    // Jenkins rejects a report without test cases.
+    if cases.is_empty() {
+        let detail = standing::sentence(locale, played.recording()).text;
+        cases.push(Case {
+            name: locale.text("experiment-whole-run"),
+            ending: Ending::Passed,
+            detail,
+        });
+    }
     document(played.scenario.name(), cases)
+}
+
+/// Returns the report of a run that ended with an error instead of a result.
+#[must_use]
+pub fn of_error(locale: &Locale, suite: &str, error: &str) -> String {
+    let name = locale.text("experiment-whole-run");
+    document(suite, vec![Case { name, ending: Ending::Error, detail: error.to_owned() }])
 }
 
 fn document(suite: &str, cases: Vec<Case>) -> String {
@@ -44,8 +63,9 @@ fn document(suite: &str, cases: Vec<Case>) -> String {
     let mut xml = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n{MARK}\n<testsuites {counts}>\n<testsuite {counts}>\n"
     );
+    let mut names = SortedSet::new();
     for case in cases {
-        let (name, detail) = (escaped(&case.name), escaped(&case.detail));
+        let (name, detail) = (unique(&escaped(&case.name), &mut names), escaped(&case.detail));
         let content = match case.ending {
             Ending::Passed => format!("<system-out>{detail}</system-out>"),
             Ending::Failure => format!(r#"<failure message="{detail}">{detail}</failure>"#),
@@ -84,6 +104,17 @@ fn cases(locale: &Locale, played: &Programme) -> Vec<Case> {
         played.verdicts_of_whole().iter().map(|it| case(&locale.text("experiment-whole-run"), it)),
     );
     cases
+}
+
+/// GitLab shows only the first of several cases with the same name.
+fn unique(name: &str, taken: &mut SortedSet<String>) -> String {
+    let mut candidate = name.to_owned();
+    let mut number = 1;
+    while !taken.insert(candidate.clone()) {
+        number += 1;
+        candidate = format!("{name} ({number})");
+    }
+    candidate
 }
 
 /// XML forbids two more characters than HTML.

@@ -64,6 +64,15 @@ pub fn of_experiment<'l>(
     page
 }
 
+/// Returns the page of a run that ended with an error instead of a result.
+#[must_use]
+pub fn of_error(locale: &Locale, title: &str, error: &str) -> String {
+    let verdict = Sentence::new(locale.text("report-error"), Meaning::Bad);
+    let mut page = Page::new(locale, title, Some(verdict));
+    page.code(&[error.to_owned()]);
+    page.into_document()
+}
+
 fn write_section(section: &Section<'_>, played: &Programme, has_chart: bool, page: &mut Page<'_>) {
     let (locale, secrets) = (page.locale, &played.recording().secrets);
     let numbered = Vec::from_iter(

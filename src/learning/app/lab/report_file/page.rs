@@ -141,7 +141,10 @@ impl<'l> Page<'l> {
         let origin = self.locale.with(id, &[("version", env!("CARGO_PKG_VERSION").into())]);
         self.sentences(&[Sentence::new(origin, Meaning::Text)]);
         self.code(command.map(str::to_owned).as_slice());
+        self.into_document()
+    }
 
+    pub(super) fn into_document(self) -> String {
         let (title, language) = (escaped(&self.title), self.locale.language().tag());
         let verdict = String::from_iter(self.verdict.map(|it| element("p", &it)));
         format!(
