@@ -109,3 +109,27 @@ fn a_lesson_that_an_earlier_server_has_sent_again_stays_a_new_attempt() {
     assert_eq!(class.attempt_ids().count(), 3);
     assert_eq!(class.seats[&1].latest().transcript.inputs, "");
 }
+
+#[test]
+fn an_edited_lesson_is_sent_only_after_a_warning() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("second.yaml");
+    let text = include_str!("lesson.yaml").replace("name: flag", "name: second");
+    std::fs::write(&file, &text).unwrap();
+
+    let mut room = Room::with(&[file.to_str().unwrap()]);
+    let ada = room.join("Ada");
+    room.does(TEACHER, "", "Ada +working");
+    room.does(TEACHER, "n enter", "Ada .*second");
+
+    std::fs::write(&file, text.replace("Welcome", "Corrected")).unwrap();
+    room.server.kill();
+    room.server.restart();
+    room.does(ada, "ctrl-o enter", "Your hand is up");
+    room.does(TEACHER, "", "Ada +hand up");
+
+    let question = press(&mut room.apps[TEACHER], "n end enter");
+    assert!(question.contains("Not now"), "{question}");
+    press(&mut room.apps[TEACHER], "down enter");
+    room.does(ada, "", "Corrected");
+}

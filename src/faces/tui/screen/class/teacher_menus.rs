@@ -248,10 +248,20 @@ pub(crate) fn send(lesson: &ListedLesson, teacher: &Teacher, locale: &Locale) ->
     let seats = teacher.target_rows();
     let assessment = teacher.client.lessons.get(lesson.index).and_then(|it| it.spec().assessment);
 
+    // The class keeps each earlier text of a lesson, and an attempt continues only with its own text.
+    let was_edited = teacher
+        .client
+        .lessons
+        .iter()
+        .take(lesson.index)
+        .any(|earlier| earlier.name() == lesson.name);
+
     let (question, yes) = if assessment.is_some() {
         ("class-send-timed-question", "class-send-timed")
     } else if !seats.is_empty() && seats.iter().all(|seat| seat.lesson == lesson.index) {
         ("class-start-over-question", "class-start-over")
+    } else if was_edited && !seats.is_empty() {
+        ("class-edited-question", "class-send-edited")
     } else {
         return send;
     };
