@@ -47,3 +47,19 @@ fn a_paste_does_not_reach_the_shell_behind_the_teachers_screen() {
     let attempt = room.apps[ada].session().unwrap().attempt_text();
     assert!(!keys_in(&attempt).contains("unseen"), "{attempt}");
 }
+
+#[test]
+fn the_list_of_participants_is_never_shared() {
+    let mut room = Room::with(&[]);
+    let [ada, _] = ["Ada", "Bob"].map(|name| room.join(name));
+    room.does(TEACHER, "", "Bob +working");
+
+    room.teacher_chooses("Show your screen", "Everybody sees");
+    let screen = room.does(ada, "", "This is the teacher's screen");
+    assert!(!screen.contains("Bob"), "{screen}");
+
+    room.does(TEACHER, "enter", "Welcome");
+    room.does(ada, "", "(?s)Welcome.*This is the teacher's screen");
+    room.does(TEACHER, "ctrl-o end enter", "Bob +working");
+    room.does(ada, "", "Need help");
+}

@@ -48,7 +48,14 @@ pub(super) fn draw(
         && let Role::Teacher(teacher) = &mut link.role
         && let Some(sharing) = &mut teacher.sharing
     {
-        sharing.drawn = shared_screen::capture(ui.area, buffer);
+        // Without a session, the teacher sees the list of participants and its menus.
+        sharing.is_private = ui.active.is_none()
+            || ui.stack.screens().iter().any(|screen| screen.lists_participants());
+        sharing.drawn = if sharing.is_private {
+            shared_screen::notice(&ui.locale.text("class-sharing-soon"))
+        } else {
+            shared_screen::capture(ui.area, buffer)
+        };
     }
     cursor
 }

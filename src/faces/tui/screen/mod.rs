@@ -107,6 +107,11 @@ pub enum PastedKeys {
 pub trait Screen {
     fn name(&self) -> ScreenName;
 
+    /// Whether it lists the participants of a class, and so must not be shared with them.
+    fn lists_participants(&self) -> bool {
+        false
+    }
+
     /// The title in the path at the top.
     fn title(&self, context: &ScreenContext<'_>) -> String;
 

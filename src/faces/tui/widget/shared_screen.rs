@@ -15,6 +15,14 @@ pub(crate) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
     (area.y..area.bottom()).map(|y| capture_row(area, y, buffer)).collect()
 }
 
+/// Returns a screen that is empty except for one centred line.
+pub(crate) fn notice(line: &str) -> SharedScreen {
+    let mut buffer = Buffer::empty(AREA);
+    let column = AREA.width.saturating_sub(text::width(line) as u16) / 2;
+    text::put_at(&mut buffer, AREA, (column, AREA.height / 2), line, Style::new());
+    capture(AREA, &buffer)
+}
+
 fn capture_row(area: Rect, y: u16, buffer: &Buffer) -> Vec<StyledText> {
     let mut pieces = Vec::new();
     let mut x = area.x;

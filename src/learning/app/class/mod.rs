@@ -225,6 +225,7 @@ impl ClassLink {
 
         teacher.client.watch(None);
         teacher.presented = None;
+        teacher.stop_sharing();
         self.shown = None;
         self.followed = None;
         true

@@ -29,6 +29,8 @@ pub struct Teacher {
 pub struct Sharing {
     /// The last frame.
     pub drawn: SharedScreen,
+    /// Whether the class sees a notice instead, because the screen lists the participants.
+    pub is_private: bool,
     sent: SharedScreen,
     unsent_micros: u64,
 }
@@ -99,6 +101,10 @@ impl Teacher {
 
     /// Sends an order to the open seat, or else to the marked ones, or else to all.
     pub fn order(&mut self, order: Order) {
+        // The shared screen would cover the lesson.
+        if matches!(order, Order::Lesson(_)) {
+            self.stop_sharing();
+        }
         self.client.order(self.targets(), order);
     }
 
@@ -150,6 +156,12 @@ impl Teacher {
         self.sharing.is_some() || self.client.class.is_screen_shared
     }
 
+    pub(super) fn stop_sharing(&mut self) {
+        if self.sharing.take().is_some() {
+            self.client.show(None);
+        }
+    }
+
     pub fn toggle_sharing(&mut self) {
         // The class may also show a screen that another client of the teacher has shared.
         if self.sharing.take().is_some() || self.client.class.is_screen_shared {
@@ -186,6 +198,9 @@ impl Teacher {
         let hands = self.client.seats.values().filter(|seat| seat.hand_since.is_some()).count();
         let (id, meaning) = match self.watched() {
             _ if class.code.is_empty() => ("class-connecting", Meaning::Muted),
+            _ if self.sharing.as_ref().is_some_and(|sharing| sharing.is_private) => {
+                ("class-sharing-private", Meaning::Warning)
+            }
             _ if self.sharing.is_some() => ("class-sharing", Meaning::Warning),
             Some(_) if self.client.attempt.as_ref().is_some_and(AttemptCopy::is_damaged) => {
                 ("class-not-replayed", Meaning::Bad)

@@ -50,6 +50,10 @@ impl AnswerList {
 }
 
 impl Screen for AnswerList {
+    fn lists_participants(&self) -> bool {
+        true
+    }
+
     fn name(&self) -> ScreenName {
         ScreenName::Menu
     }
