@@ -114,7 +114,9 @@ pub(super) fn from_document(
     lesson: SourceText,
     mut document: Value,
 ) -> Result<Scenario, LoadFailure> {
-    let scenario = bundled(folder, lesson, &mut document)?;
+    let authored = Arc::clone(&lesson.text);
+    let mut scenario = bundled(folder, lesson, &mut document)?;
+    scenario.authored = Some(authored);
 
     // Earlier releases have played such files, so a stored text is not held to this.
     empty_values::refuse(&document, &scenario.origins)?;

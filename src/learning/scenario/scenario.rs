@@ -42,6 +42,8 @@ pub struct Scenario {
     /// The text of the file, with the files beside it that it names, and without the notes for the
     /// trainer.
     pub text: Arc<str>,
+    /// The file as its author wrote it. `None` if the text comes from an attempt or a class.
+    pub(super) authored: Option<Arc<str>>,
     /// `None` if no step has notes.
     pub(super) text_with_notes: Option<Arc<str>>,
     /// The fields that podlab 0.3 had. A program may edit them before it opens a run, for example to
@@ -87,6 +89,7 @@ impl Scenario {
             host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
             step_in_exam: None,
             draw: None,
+            authored: None,
             source: source.file,
             text: source.text,
             text_with_notes: None,

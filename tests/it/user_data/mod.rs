@@ -6,6 +6,7 @@ mod crashes;
 #[cfg(unix)]
 mod endings;
 #[cfg(unix)]
+mod experiments;
 mod files;
 #[cfg(unix)]
 mod history;

@@ -4,6 +4,7 @@ use podlab_app::action::View;
 use podlab_app::lab::draft;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
@@ -71,6 +72,19 @@ pub(super) fn run_again(ui: &mut Ui) {
     }
 }
 
+/// Opens the version that was edited in the app before the file changed.
+pub(super) fn restore_edits(ui: &mut Ui) {
+    let Some(origin) = ui.origin.clone().filter(|_| !refuses(ui)) else { return };
+    match ui.attempts.restore_edits(&origin.opened) {
+        Ok(Some(mut loading)) => {
+            loading.current = Some(origin.opened);
+            ui.begin_loading(loading);
+        }
+        Ok(None) => ui.notifier.show(ui.locale.text("draft-none-earlier"), Meaning::Warning),
+        Err(error) => ui.notifier.show(error, Meaning::Bad),
+    }
+}
+
 fn refuses(ui: &mut Ui) -> bool {
     let is_editable = draft::is_editable(&ui.context(ScreenName::Account));
     if !is_editable {
@@ -130,14 +144,10 @@ fn count_as_watched(ui: &mut Ui) {
     };
     let session = &mut active.session;
 
-    if ui.class.is_none() {
-        ui.lesson_list.progress.record(
-            session.scenario().name(),
-            1,
-            true,
-            0,
-            session.elapsed().as_secs(),
-        );
+    if ui.class.is_none()
+        && let Some(origin) = &ui.origin
+    {
+        ui.lesson_list.record_watched(origin.opened.name(), session.elapsed().as_secs());
         ui.save_progress();
     } else if !session.lesson().is_finished() {
         session.perform(LessonAction::Advance);

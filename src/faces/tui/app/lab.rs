@@ -35,6 +35,7 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
             };
         }
         LabCommand::Edit => return experiment::edit(ui),
+        LabCommand::RestoreEdits => return experiment::restore_edits(ui),
         LabCommand::RunAgain if programme::shown(active).is_some() => {
             return experiment::run_again(ui);
         }
@@ -76,10 +77,9 @@ fn is_covered_by_chart(ui: &Ui) -> bool {
 /// Starting over still plays the scenario with which the learner began. What comes of somebody
 /// else's attempt is not stored either, since it would take the place of the learner's own.
 pub(super) fn replace_session(ui: &mut Ui, session: Session, lab: Lab) {
-    let original = ui.newer_lesson.clone().or(ui.session().map(|it| it.scenario().clone()));
+    let origin = ui.origin.clone().expect("a session is open");
     let opening = if ui.attempts.is_viewing { Opening::Viewed(None) } else { Opening::New };
-    ui.attach(session, opening);
-    ui.newer_lesson = original;
+    ui.attach_as(session, opening, origin);
     ui.in_session(|active| active.view_mut().lab = lab);
 }
 

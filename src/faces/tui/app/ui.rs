@@ -16,6 +16,7 @@ use podlab_app::state::attempts::{Attempts, Continuation, Opening};
 use podlab_app::state::command_line;
 use podlab_app::state::lesson_list::{LessonList, LessonListExt};
 use podlab_app::state::loading::Loading;
+use podlab_app::state::origin::Origin;
 use podlab_app::state::preferences::{Keyboard, Preferences};
 use podlab_app::state::preview::Preview;
 use podlab_app::state::terminals::Terminals;
@@ -57,8 +58,8 @@ pub(crate) struct Ui {
     pub(super) attempts: Attempts,
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
     pub(super) loading: Option<Loading>,
-    /// What starting over plays, if the open attempt has an older text of its lesson.
-    pub(super) newer_lesson: Option<Arc<Scenario>>,
+    /// Where the open session comes from.
+    pub(super) origin: Option<Origin>,
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
     pub(crate) computer: Computer,
@@ -96,7 +97,7 @@ impl Ui {
             preferences: Preferences::default(),
             attempts: Attempts::default(),
             loading: None,
-            newer_lesson: None,
+            origin: None,
             host: Box::new(NoHostServices),
             computer: Computer::default(),
             area: Rect::new(0, 0, 80, 24),
@@ -322,7 +323,12 @@ impl Ui {
             }
             UiCommand::Restart => {
                 if let Some(session) = self.session() {
-                    let scenario = self.newer_lesson.as_ref().unwrap_or(session.scenario());
+                    // The session of an author or of a class follows its file or server, so it has the latest text.
+                    let origin = self
+                        .origin
+                        .as_ref()
+                        .filter(|_| !self.ends_on_leave && self.class.is_none());
+                    let scenario = origin.map_or(session.scenario(), |origin| &origin.opened);
                     self.execute(UiCommand::Begin(Arc::clone(scenario)));
                 }
             }
@@ -433,14 +439,19 @@ impl Ui {
         sized.map_err(|error| SessionError::Manifest(error.to_string()))
     }
 
-    pub(super) fn attach(&mut self, mut session: Session, opening: Opening) {
+    pub(super) fn attach(&mut self, session: Session, opening: Opening) {
+        let origin = Origin::of(session.scenario());
+        self.attach_as(session, opening, origin);
+    }
+
+    pub(super) fn attach_as(&mut self, mut session: Session, opening: Opening, origin: Origin) {
         self.close_attempt();
         demonstration::park(self);
         let is_demonstration = demonstration::begin(self, &session, opening);
         if is_demonstration {
             self.attempts.is_viewing = false;
         } else {
-            self.attempts.begin(&mut session, opening);
+            self.attempts.begin(&mut session, opening, &origin.opened);
         }
 
         self.host.close_connections();
@@ -448,10 +459,10 @@ impl Ui {
         self.notifier.begin(&session, opening);
         let is_progress = !self.attempts.is_viewing
             && !is_demonstration
-            && self.lesson_list.open_at(session.scenario().name());
+            && self.lesson_list.begin(&origin.opened);
 
         self.sessions_opened += 1;
-        self.newer_lesson = None;
+        self.origin = Some(origin);
         self.has_asked_why = false;
         self.warned_of_why = None;
         self.preview.close();
@@ -484,6 +495,7 @@ impl Ui {
                 return Ok(());
             }
             Ok(Continuation::Nothing) => None,
+            Ok(Continuation::EditedVersion) => Some(self.locale.text("draft-earlier")),
             Ok(Continuation::OtherSeed(seed)) => {
                 Some(self.locale.with("attempt-other-seed", &[("seed", seed.to_string().into())]))
             }
@@ -528,9 +540,10 @@ impl Ui {
         let Some(loading) = finished else { return };
 
         let loaded = loading.finish(self.start.speed, &self.locale);
-        self.attach(loaded.session, loaded.opening);
+        let mut origin = Origin::of(loaded.session.scenario());
+        origin.opened = loaded.opened.unwrap_or(origin.opened);
+        self.attach_as(loaded.session, loaded.opening, origin);
         self.in_session(|active| active.view_mut().lab = loaded.lab);
-        self.newer_lesson = loaded.newer;
         if let Some((text, meaning)) = loaded.message {
             self.notifier.show(text, meaning);
         }

@@ -93,6 +93,8 @@ pub enum LabCommand {
     Save(Saved),
     /// Opens the file of the experiment, which runs again when the editor is closed.
     Edit,
+    /// Opens the version of the experiment that was edited in the app before its file changed.
+    RestoreEdits,
     ShowAccount,
 }
 
@@ -280,7 +282,7 @@ impl Lab {
             },
             LabCommand::RunAgain => self.run_again(session, None),
             // These need the learner's computer or the shell, which the face has.
-            LabCommand::Save(_) | LabCommand::Edit => {}
+            LabCommand::Save(_) | LabCommand::Edit | LabCommand::RestoreEdits => {}
             LabCommand::ReturnToPresent => {
                 session.look_at_present();
                 session.pace_mut().resume();

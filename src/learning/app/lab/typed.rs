@@ -25,6 +25,7 @@ pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>>
         ["save"] => Some(vec![LabCommand::Save(Saved::Experiment)]),
         ["report"] => Some(vec![LabCommand::Save(Saved::Report)]),
         ["edit"] if lab.programme().is_some() => Some(vec![LabCommand::Edit]),
+        ["restore"] if lab.programme().is_some() => Some(vec![LabCommand::RestoreEdits]),
         ["protect", number] => choose(number, None),
         ["protect", number, value] => choose(number, Some(value.parse().ok()?)),
         _ => None,

@@ -1,8 +1,9 @@
-//! The names under which a store keeps attempts: `LESSON`, or `LESSON@TAG` for a lesson that belongs
-//! to a course, since courses name their lessons without knowing of each other.
+//! The names under which attempts and progress are stored: `LESSON`, or `LESSON@TAG` for a lesson of a
+//! course and for a user's file, since their authors choose names without knowing of each other.
 
 use std::sync::Arc;
 
+use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::{Scenario, catalog};
 use podlab_session::attempt::scenario_hash;
 
@@ -33,6 +34,18 @@ impl CourseKeys {
     pub(super) fn key(&self, lesson: &str) -> Option<String> {
         self.lessons.iter().any(|it| it == lesson).then(|| format!("{lesson}@{}", self.tag))
     }
+}
+
+/// Returns a key that only this text has.
+pub(super) fn of_text(scenario: &Scenario) -> String {
+    format!("{}@{}", scenario.name(), &scenario_hash(&scenario.text)[..TAG_DIGITS])
+}
+
+/// Whether it is an experiment that does not come with podlab. Such a file is edited to see what
+/// changes, so each version of it has its own attempt.
+pub(super) fn is_users_experiment(scenario: &Scenario) -> bool {
+    is_experiment(scenario)
+        && !matches!(catalog::find(scenario.name()), Ok(Some(shipped)) if shipped.text == scenario.text)
 }
 
 #[must_use]

@@ -2,16 +2,19 @@
 
 use podlab_engine::SimDuration;
 use podlab_scenario::draw::card::CardDraw;
+use podlab_scenario::experiment::{is_experiment, is_stepless};
 use podlab_scenario::{Language, Scenario};
 use podlab_session::Session;
 use podlab_session::attempt::{
     Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
+    writes_file,
 };
 
-use super::attempt_key::{CourseKeys, lesson_of};
+use super::attempt_key::{self, CourseKeys, is_users_experiment, lesson_of};
 use super::autosave::Autosave;
 use super::lesson_list::LessonList;
 use super::loading::Loading;
+use crate::lab::draft;
 
 /// A killed app loses up to 0.4 s of simulated time. That time is replayed too, so that the store
 /// notices if something in it killed the app.
@@ -66,6 +69,8 @@ pub enum Continuation {
     OtherSeed(u64),
     /// There is only one of another course or folder. It is in this file, where attempts are files.
     PassedOver(Option<String>),
+    /// There is only one at another version of the experiment, which was edited in the app.
+    EditedVersion,
 }
 
 impl Attempts {
@@ -95,6 +100,14 @@ impl Attempts {
         self.store.as_ref().map_or_else(Vec::new, |store| store.lessons())
     }
 
+    /// Returns `None` if its attempts are stored under its name.
+    fn key(&self, scenario: &Scenario) -> Option<String> {
+        if is_users_experiment(scenario) {
+            return Some(attempt_key::of_text(scenario));
+        }
+        self.course.key(scenario.name())
+    }
+
     /// The latest attempt at a lesson. Without its scenario, one of any course will do.
     fn find(
         &self,
@@ -103,7 +116,8 @@ impl Attempts {
         scenario: Option<&Scenario>,
     ) -> Result<Option<Found>, String> {
         let Some(store) = &self.store else { return Ok(None) };
-        let own = self.course.key(lesson).unwrap_or_else(|| lesson.to_owned());
+        let own = scenario.map_or_else(|| self.course.key(lesson), |scenario| self.key(scenario));
+        let own = own.unwrap_or_else(|| lesson.to_owned());
         if let Some(text) = store.latest(&own)? {
             return Ok(Some(Found { key: own, text }));
         }
@@ -116,7 +130,8 @@ impl Attempts {
                 Attempt::parse(key, text.lines().next().unwrap_or_default()).is_ok_and(|stored| {
                     let [then, now] = [&*stored.scenario, scenario]
                         .map(|it| it.spec().title.get(Language::English));
-                    stored.scenario.text == scenario.text || key == lesson && then == now
+                    stored.scenario.text == scenario.text
+                        || key == lesson && then == now && !is_experiment(scenario)
                 })
             };
             if scenario.is_none_or(fits) {
@@ -124,6 +139,29 @@ impl Attempts {
             }
         }
         Ok(None)
+    }
+
+    /// Finds the latest attempt in which another version of this experiment was edited in the app.
+    fn edited_version(&self, scenario: &Scenario) -> Result<Option<StoredAttempt>, String> {
+        let (Some(store), Some(own)) = (&self.store, self.key(scenario)) else { return Ok(None) };
+        for key in self.keys() {
+            if key != own && lesson_of(&key) == scenario.name()
+            && let Some(text) = store.latest(&key)?
+            // Most attempts have no edits, and need not be parsed.
+            && text.contains(draft::FILE)
+            {
+                let attempt = Attempt::parse(&key, complete_lines(&text))?;
+                if writes_file(&attempt, draft::FILE) {
+                    return Ok(Some(StoredAttempt { key, attempt, text }));
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Begins to replay the attempt that [`Continuation::EditedVersion`] has offered.
+    pub fn restore_edits(&mut self, scenario: &Scenario) -> Result<Option<Loading>, String> {
+        self.edited_version(scenario)?.map(|stored| self.replay(stored)).transpose()
     }
 
     fn passed_over(&self, scenario: &Scenario) -> Continuation {
@@ -143,7 +181,13 @@ impl Attempts {
     /// text, so neither an update of podlab nor an edit of the file costs the learner any work.
     pub fn continue_at(&mut self, scenario: &Scenario, seed: u64) -> Result<Continuation, String> {
         let Some(stored) = self.unfinished(scenario.name(), Some(scenario))? else {
-            return Ok(self.passed_over(scenario));
+            if !is_users_experiment(scenario) {
+                return Ok(self.passed_over(scenario));
+            }
+            return Ok(match self.edited_version(scenario)? {
+                Some(_) => Continuation::EditedVersion,
+                None => Continuation::Nothing,
+            });
         };
 
         let stored_seed = stored.attempt.header.seed;
@@ -180,7 +224,13 @@ impl Attempts {
         if Summary::of(lines).is_some_and(|summary| summary.finished) {
             return Ok(None);
         }
-        Ok(Some(StoredAttempt { key, attempt: Attempt::parse(lesson, lines)?, text }))
+
+        // Up to 0.7, an experiment was stored under its name even if that was also a lesson's.
+        let attempt = Attempt::parse(lesson, lines)?;
+        if scenario.is_some_and(|wanted| is_stepless(wanted) != is_stepless(&attempt.scenario)) {
+            return Ok(None);
+        }
+        Ok(Some(StoredAttempt { key, attempt, text }))
     }
 
     fn replay(&mut self, stored: StoredAttempt) -> Result<Loading, String> {
@@ -222,18 +272,20 @@ impl Attempts {
     }
 
     /// Stores this session from now on, unless it is only viewed. The one before must be closed.
-    pub fn begin(&mut self, session: &mut Session, opening: Opening) {
+    /// `opened` is the scenario that the user chose, before any edit in the app.
+    pub fn begin(&mut self, session: &mut Session, opening: Opening, opened: &Scenario) {
         self.is_viewing = matches!(opening, Opening::Viewed(_));
+
+        let key = self.key(opened);
 
         // A card takes a minute or two, and is drawn anew each time.
         if !self.is_viewing
             && CardDraw::of(session.scenario()).is_none()
             && let Some(store) = &mut self.store
         {
-            let (lesson, is_continued) = (session.scenario().name(), opening == Opening::Continued);
+            let (lesson, is_continued) = (opened.name(), opening == Opening::Continued);
             // Outside its course, an attempt still belongs to it.
             let stays = is_continued && lesson_of(&self.replayed) == lesson;
-            let key = self.course.key(lesson);
             let other = if stays { &self.replayed } else { lesson };
             store.begin(key.as_deref().unwrap_or(other), is_continued);
             session.set_witness(store.witness());
@@ -255,7 +307,13 @@ impl Attempts {
         let lesson = session.present_lesson();
         let summary =
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
-        lesson_list.set_attempt(session.scenario().name(), Some(summary));
+        let name = session.scenario().name();
+        if lesson_list
+            .get(name)
+            .is_none_or(|listed| is_stepless(listed) == is_stepless(session.scenario()))
+        {
+            lesson_list.set_attempt(name, Some(summary));
+        }
 
         let error = autosave.close(session, &mut **store).err();
         store.end();

@@ -3,15 +3,19 @@
 use std::sync::Arc;
 
 use podlab_model::suggest;
+use podlab_scenario::bundle::authored_text;
 use podlab_scenario::course::Course;
 use podlab_scenario::draw::card::{self, CardDraw};
-use podlab_scenario::experiment::is_stepless;
+use podlab_scenario::experiment::{is_experiment, is_stepless};
 use podlab_scenario::incident::{self, IncidentName};
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
 use podlab_session::attempt::Summary;
+use podlab_session::progress::{Record, record_result_as};
 use podlab_session::{Lesson, Progress, ProgressStore};
 
+use super::attempt_key::{self, is_users_experiment};
+use super::loading::is_same_lesson;
 use super::review::Review;
 
 /// The scenarios to choose from, and the progress of the learner.
@@ -32,6 +36,8 @@ pub struct LessonList {
     /// Whether the learner has chosen a language that the store does not have yet.
     is_language_unsaved: bool,
     save_error: Option<String>,
+    /// Where the progress of the open scenario goes, if not under its name.
+    progress_key: Option<String>,
 }
 
 /// The scenarios with the same label `track`.
@@ -63,6 +69,7 @@ impl LessonList {
             store,
             is_language_unsaved: false,
             save_error: None,
+            progress_key: None,
         })
     }
 
@@ -217,11 +224,35 @@ impl LessonList {
 
     #[must_use]
     pub fn is_solved(&self, name: &str) -> bool {
-        self.progress.scenarios.get(name).is_some_and(|record| record.is_solved)
+        self.record_of(name).is_some_and(|record| record.is_solved)
+    }
+
+    /// Returns the progress of the scenario that this name stands for in the list.
+    pub(crate) fn record_of(&self, name: &str) -> Option<&Record> {
+        let records = &self.progress.scenarios;
+        let Some(file) = self.get(name).filter(|listed| is_experiment(listed)) else {
+            return records.get(name);
+        };
+
+        let of_text = records.get(&attempt_key::of_text(file));
+        let of_name = records.get(name).filter(|_| self.owns_name(file));
+        of_text.into_iter().chain(of_name).max_by_key(|record| record.is_solved)
+    }
+
+    /// Whether progress under its name cannot be mistaken for that of another scenario.
+    fn owns_name(&self, scenario: &Arc<Scenario>) -> bool {
+        let listed = self.get(scenario.name());
+        // The lesson of an attempt or a class may be an earlier text of the listed one.
+        let is_file = authored_text(scenario).is_some() || is_experiment(scenario);
+        if is_file && listed.is_some_and(|listed| !is_same_lesson(listed, scenario)) {
+            return false;
+        }
+        !is_users_experiment(scenario)
+            || listed.is_some() && catalog::text_of(scenario.name()).is_none()
     }
 
     pub(crate) fn is_begun(&self, name: &str) -> bool {
-        let record = self.progress.scenarios.get(name);
+        let record = self.record_of(name);
         self.unfinished(name).is_some() || record.is_some_and(|record| record.steps_done > 0)
     }
 
@@ -238,10 +269,12 @@ impl LessonList {
     /// Records the progress of a lesson; returns whether that has changed.
     pub fn record(&mut self, lesson: &Lesson) -> bool {
         let before = (self.progress.clone(), self.review.log.size());
-        self.review.record(lesson);
+        if self.progress_key.is_none() {
+            self.review.record(lesson);
+        }
 
         let seconds = lesson.solved_at().map_or(0, |at| at.since(lesson.arrived_at()).as_secs());
-        let name = lesson.scenario().name();
+        let name = self.progress_key.as_deref().unwrap_or(lesson.scenario().name());
         match CardDraw::of(lesson.scenario()) {
             // A card leaves nothing but its entry in the history, unless it stands for a lesson.
             Some(draw) => {
@@ -256,7 +289,7 @@ impl LessonList {
             None => {
                 let hints = lesson.hints_taken();
                 self.progress.record(name, lesson.current(), lesson.is_solved(), hints, seconds);
-                self.progress.record_result(lesson);
+                record_result_as(&mut self.progress, name, lesson);
             }
         }
 
@@ -285,6 +318,12 @@ pub trait LessonListExt {
 
     fn remove_own(&mut self, name: &str);
 
+    /// Records progress for this scenario from now on. Returns whether that changed the progress.
+    fn begin(&mut self, opened: &Arc<Scenario>) -> bool;
+
+    /// Records that the open experiment has been watched to its end.
+    fn record_watched(&mut self, name: &str, seconds: u64);
+
     fn choose_language(&mut self, language: Language);
 
     /// The name of the next card of today's review.
@@ -311,6 +350,15 @@ impl LessonListExt for LessonList {
         self.scenarios = lessons;
         self.own = 0;
         self.path = None;
+    }
+
+    fn begin(&mut self, opened: &Arc<Scenario>) -> bool {
+        self.progress_key = (!self.owns_name(opened)).then(|| attempt_key::of_text(opened));
+        self.progress_key.is_none() && self.open_at(opened.name())
+    }
+
+    fn record_watched(&mut self, name: &str, seconds: u64) {
+        self.progress.record(self.progress_key.as_deref().unwrap_or(name), 1, true, 0, seconds);
     }
 
     fn remove_own(&mut self, name: &str) {

@@ -28,8 +28,8 @@ pub struct Loaded {
     pub session: Session,
     pub lab: Lab,
     pub opening: Opening,
-    /// The lesson as it is today, if that differs from the session's.
-    pub newer: Option<Arc<Scenario>>,
+    /// The scenario that the user chose, if an attempt at it is continued.
+    pub opened: Option<Arc<Scenario>>,
     /// Tells the user where the session stands.
     pub message: Option<(String, Meaning)>,
 }
@@ -75,9 +75,8 @@ impl Loading {
             session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
         }
 
-        let newer = current.filter(|current| {
-            opening == Opening::Continued && !is_same_lesson(session.scenario(), current)
-        });
+        let opened = current.filter(|_| opening == Opening::Continued);
+        let newer = opened.as_ref().filter(|current| !is_same_lesson(session.scenario(), current));
         let (id, time, mut meaning) = match (warning, diverged, opening) {
             (Some(id), _, _) => (id, session.elapsed(), Meaning::Warning),
             (None, Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
@@ -117,12 +116,12 @@ impl Loading {
 
         let mut lab = Lab::resumed(follower);
         lab.draft.mistake = draft::earlier_mistake(&session, locale);
-        Loaded { session, lab, opening, newer, message }
+        Loaded { session, lab, opening, opened, message }
     }
 }
 
 /// Whether two scenarios have the same text, apart from line ends and the size of the cluster.
-fn is_same_lesson(one: &Arc<Scenario>, other: &Arc<Scenario>) -> bool {
+pub(super) fn is_same_lesson(one: &Arc<Scenario>, other: &Arc<Scenario>) -> bool {
     let small = |scenario: &Arc<Scenario>| {
         scenario.in_size(Size::Small).ok().map(|small| scenario_hash(&small.text))
     };

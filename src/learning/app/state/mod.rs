@@ -15,6 +15,7 @@ pub mod loading;
 pub mod long_output;
 pub mod notification;
 pub mod object_cache;
+pub mod origin;
 pub mod pod_changes;
 pub mod preferences;
 pub mod preview;

@@ -42,6 +42,13 @@ pub fn bundle(folder: &Folder, path: &str) -> Result<Scenario, LoadError> {
     load::load_in(&own, &folder.display(path), &text)
 }
 
+/// Returns the scenario's own file, without the files that it names. An attempt or a class stores
+/// only the bundled text, so the result is `None` for their scenarios.
+#[must_use]
+pub fn authored_text(scenario: &Scenario) -> Option<&str> {
+    scenario.authored.as_deref()
+}
+
 /// The objects of a folder, as `manifests` takes them: kustomizations and charts are built.
 ///
 /// # Errors

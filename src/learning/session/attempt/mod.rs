@@ -43,6 +43,12 @@ pub struct Attempt {
     entries: VecDeque<Entry>,
 }
 
+/// Whether the app wrote a file with this name to the workstation during an attempt.
+#[must_use]
+pub fn writes_file(attempt: &Attempt, file: &str) -> bool {
+    attempt.entries.iter().any(|entry| matches!(&entry.input, Some(Input::WriteFile { name, .. }) if name.rsplit('/').next() == Some(file)))
+}
+
 impl Attempt {
     /// An attempt in which nothing was done yet.
     #[must_use]

@@ -138,7 +138,7 @@ impl About {
                 (context.text("home-again"), context.text("home-is-mastered"))
             }
             (None, Mark::Solved) => {
-                let hints = list.progress.scenarios[name].hints;
+                let hints = list.record_of(name).map_or(0, |record| record.hints);
                 (context.text("home-again"), locale.with("home-solved", &[("hints", hints.into())]))
             }
             (None, _) => {

@@ -1,0 +1,81 @@
+//! A user's experiment in the app: its file, its edits, its progress and its Secrets.
+
+use std::fs;
+use std::path::Path;
+
+use podlab::session::Progress;
+
+use crate::harness::{Terminal, slow};
+
+fn write_experiment(folder: &Path, name: &str, colour: &str) {
+    let text = format!(
+        "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {{name: {name}}}
+spec:
+  cluster: {{nodes: 1}}
+  duration: 6s
+  timeline: [{{at: 1s, run: [echo x >> ~/log]}}]
+  manifests: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: paint}}, data: {{colour: {colour}}}}}]
+"
+    );
+    fs::write(folder.join("e.yaml"), text).unwrap();
+}
+
+fn play(folder: &Path) -> Terminal {
+    let mut terminal = Terminal::start(folder, "play e.yaml");
+    terminal.sees("$");
+    terminal
+}
+
+#[track_caller]
+fn assert_colour(terminal: &mut Terminal, colour: &str) {
+    terminal.types("kubectl get cm paint -o jsonpath='is {.data.colour}{\".\"}end'\r").sees(".end");
+    assert!(terminal.screen().contains(&format!("is {colour}.")), "{}", terminal.screen());
+}
+
+fn quit(mut terminal: Terminal) {
+    terminal.types("\x11\r").ends();
+}
+
+#[slow]
+#[test]
+fn a_changed_experiment_starts_from_its_file_and_offers_the_edits_made_in_the_app() {
+    let folder = tempfile::tempdir().unwrap();
+    write_experiment(folder.path(), "day", "red");
+    let mut terminal = play(folder.path());
+    terminal.types("edit\r").sees("GNU nano").types("\x18").sees("$ nano");
+    terminal
+        .types("sed -i s/red/green/ experiment.yaml; echo do''ne\r")
+        .sees("done")
+        .types("again\r");
+    assert_colour(&mut terminal, "green");
+    quit(terminal);
+
+    write_experiment(folder.path(), "day", "blue");
+    let mut terminal = play(folder.path());
+    terminal.sees("restore");
+    assert_colour(&mut terminal, "blue");
+    terminal.types("restore\r").sees("You are back");
+    assert_colour(&mut terminal, "green");
+}
+
+#[slow]
+#[test]
+fn an_experiment_shares_neither_progress_nor_attempts_with_the_lesson_of_its_name() {
+    let folder = tempfile::tempdir().unwrap();
+    write_experiment(folder.path(), "sigterm", "red");
+    let mut terminal = play(folder.path());
+    terminal.types("sleep 7; echo do''ne\r").sees("done");
+    quit(terminal);
+
+    let progress = fs::read_to_string(folder.path().join("progress.json")).unwrap();
+    let records = Progress::from_json(&progress).unwrap().scenarios;
+    assert!(!records.contains_key("sigterm"), "{progress}");
+    assert!(records.values().any(|record| record.is_solved), "{progress}");
+
+    Terminal::start(folder.path(), "play sigterm")
+        .sees("$")
+        .types("kubectl get cm paint\r")
+        .sees("NotFound");
+}
