@@ -40,7 +40,7 @@ pub mod time_series;
 mod time_travel;
 pub mod undo;
 pub mod usage;
-mod written_files;
+pub mod written_files;
 
 pub use compat::*;
 pub use pace::Pace;

@@ -1,15 +1,38 @@
 //! Carries the files that the learner has written over to another line of history.
 
+use std::sync::Arc;
+
 use podlab_cluster::Input;
 use podlab_cluster::workstation::{HOME, absolute_path};
+use podlab_engine::SimDuration;
 use podlab_machine::fs::{Content, Directory, Node, path};
+use podlab_scenario::schedule::{Deed, Schedule};
 
-use super::session::Session;
+use super::session::{Session, SessionError};
 
 /// Files elsewhere are part of the machine, which may be a node.
 const FOLDERS: [&str; 2] = [HOME, "/tmp"];
 /// Programs write these, and they describe the history that is left.
 const OF_PROGRAMS: [&str; 3] = [".bash_history", ".cache", ".kube"];
+
+/// How long after its start a command of the timeline is assumed to write files.
+const COMMAND_TIME: SimDuration = SimDuration::from_secs(60);
+
+/// Copies the user's files from `old` into a new run of its scenario.
+///
+/// # Errors
+/// When the scenario of `old` does not start again.
+pub fn keep(new: &mut Session, old: &Session) -> Result<(), SessionError> {
+    // A run without the user shows which files are the scenario's. Those would change the new run.
+    let mut untouched = Session::open(Arc::clone(old.scenario()), old.cluster().seed().0)?;
+    let cues = Schedule::of(old.lesson()).cues();
+    if let Some(last) = cues.iter().rfind(|cue| matches!(cue.deed, Deed::Change(_))) {
+        untouched.run_for(old.elapsed().min(last.at + COMMAND_TIME));
+    }
+
+    carry_over(new, old, root(&untouched));
+    Ok(())
+}
 
 pub(super) fn root(session: &Session) -> &Directory {
     session.front().workstation().machine().host_files()

@@ -79,3 +79,16 @@ fn an_experiment_shares_neither_progress_nor_attempts_with_the_lesson_of_its_nam
         .types("kubectl get cm paint\r")
         .sees("NotFound");
 }
+
+#[slow]
+#[test]
+fn running_again_keeps_the_users_files_but_not_those_of_the_timeline() {
+    let folder = tempfile::tempdir().unwrap();
+    write_experiment(folder.path(), "day", "red");
+    let mut terminal = play(folder.path());
+
+    terminal.types("sleep 2; mkdir notes; echo mine > notes/a; echo do''ne\r").sees("done");
+    terminal.types("again\r").types("echo se''cond\r").sees("second").types("again\r");
+    terminal.types("sleep 2; echo $(cat notes/a log) e''nd.\r").sees("end.");
+    assert!(terminal.screen().contains("mine x end."), "{}", terminal.screen());
+}

@@ -13,7 +13,7 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog;
 use podlab_session::workstation::HOME;
-use podlab_session::{Input, Session};
+use podlab_session::{Input, Session, written_files};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
@@ -76,7 +76,13 @@ fn is_covered_by_chart(ui: &Ui) -> bool {
 
 /// Starting over still plays the scenario with which the learner began. What comes of somebody
 /// else's attempt is not stored either, since it would take the place of the learner's own.
-pub(super) fn replace_session(ui: &mut Ui, session: Session, lab: Lab) {
+pub(super) fn replace_session(ui: &mut Ui, mut session: Session, lab: Lab) {
+    if let Some(old) = ui.session()
+        && let Err(error) = written_files::keep(&mut session, old)
+    {
+        return ui.notifier.show(error.to_string(), Meaning::Bad);
+    }
+
     let origin = ui.origin.clone().expect("a session is open");
     let opening = if ui.attempts.is_viewing { Opening::Viewed(None) } else { Opening::New };
     ui.attach_as(session, opening, origin);

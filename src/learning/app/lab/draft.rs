@@ -72,9 +72,11 @@ pub fn write(session: &mut Session, text: String) {
 /// # Errors
 /// The first mistake in it.
 pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
-    let text = text(old);
-    let scenario = read(&text, locale)?;
-    let mut new = Session::open(Arc::new(scenario), old.cluster().seed().0).map_err(|error| {
+    let scenario = match written(old) {
+        Some(text) => Arc::new(read(&text, locale)?),
+        None => Arc::clone(old.scenario()),
+    };
+    let mut new = Session::open(scenario, old.cluster().seed().0).map_err(|error| {
         // The refusal of an object has its place only in its text.
         let message = error.to_string();
         let line =
@@ -82,7 +84,6 @@ pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
         Mistake { line, message, hint: None }
     })?;
     new.pace_mut().set_speed(old.pace().speed());
-    write(&mut new, text);
     Ok(new)
 }
 
