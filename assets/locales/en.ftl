@@ -2512,6 +2512,7 @@ save-yes = Save
 save-replace = Replace it with the version from podlab
 save-downloads = your downloads
 save-done = Saved { $files } to { $folder }.
+save-withheld = Secret values from other files were replaced with placeholders.
 save-cancelled = nothing was saved.
 save-not-typed = this works only when you type it yourself, and not in a script.
 save-nowhere = there is no folder to save to. Start podlab with one, as in: podlab play sandbox --files FOLDER

@@ -2369,6 +2369,7 @@ save-yes = 保存
 save-replace = 用 podlab 里的版本覆盖
 save-downloads = 你的下载文件夹
 save-done = 已把 { $files } 存到 { $folder }。
+save-withheld = 来自其他文件的 Secret 值已替换为占位符。
 save-cancelled = 没有保存任何东西。
 save-not-typed = 只有你亲自输入时才能使用，不能写在脚本里。
 save-nowhere = 没有可以保存的文件夹。请在启动 podlab 时指定一个，例如：podlab play sandbox --files FOLDER

@@ -2369,6 +2369,7 @@ save-yes = 儲存
 save-replace = 用 podlab 裡的版本覆蓋
 save-downloads = 你的下載資料夾
 save-done = 已把 { $files } 存到 { $folder }。
+save-withheld = 來自其他檔案的 Secret 值已替換為佔位符。
 save-cancelled = 沒有儲存任何東西。
 save-not-typed = 只有你親自輸入時才能使用，不能寫在腳本裡。
 save-nowhere = 沒有可以儲存的資料夾。請在啟動 podlab 時指定一個，例如：podlab play sandbox --files FOLDER

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::state::outgoing::OutgoingFile;
 use podlab_import::as_written;
 use podlab_scenario::Language;
 use podlab_scenario::folder::FolderError;
@@ -147,13 +148,14 @@ impl OwnFolder for DiskFolder {
         content.map_err(|error| self.message(path, &error))
     }
 
-    fn write(&mut self, path: &str, content: &[u8]) -> Result<(), String> {
+    fn write(&mut self, file: &OutgoingFile) -> Result<(), String> {
+        let path = file.path();
         let written = self.locate(path).and_then(|real| {
             if path.ends_with('/') {
                 return fs::create_dir_all(real);
             }
             fs::create_dir_all(real.parent().expect("it is in the folder"))?;
-            replace(&real, content)
+            replace(&real, file.content())
         });
         written.map_err(|error| self.message(path, &error))
     }

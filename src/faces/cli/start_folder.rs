@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use podlab_app::state::outgoing::OutgoingFile;
 use podlab_tui::app::computer::StartFolder;
 
 pub(super) struct CurrentFolder;
@@ -16,7 +17,9 @@ impl StartFolder for CurrentFolder {
         fs::symlink_metadata(file).is_ok()
     }
 
-    fn create(&self, file: &str, content: &[u8]) -> Result<(), String> {
-        super::files::create(file.as_ref(), content).map_err(|error| format!("{file}: {error}"))
+    fn create(&self, file: &OutgoingFile) -> Result<(), String> {
+        let path = file.path();
+        super::files::create(path.as_ref(), file.content())
+            .map_err(|error| format!("{path}: {error}"))
     }
 }

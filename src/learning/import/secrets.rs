@@ -101,7 +101,10 @@ fn is_copy(name: &str, value: &str) -> bool {
 /// The keys of a Secret, with their values decoded.
 pub(crate) fn plain_values(secret: &Value) -> impl Iterator<Item = (&String, Vec<u8>)> {
     let data = json::fields(&secret["data"]);
-    let decoded = data.filter_map(|(name, it)| Some((name, STANDARD.decode(text(it)).ok()?)));
+    // kustomize wraps long values, and the API server ignores the line breaks.
+    let decoded = data.filter_map(|(name, it)| {
+        Some((name, STANDARD.decode(text(it).replace(['\n', '\r'], "")).ok()?))
+    });
     decoded.chain(json::fields(&secret["stringData"]).map(|(name, it)| (name, text(it).into())))
 }
 

@@ -75,7 +75,7 @@ pub fn text_to_edit(scenario: &Scenario) -> String {
     match written.find(|text| load::read("", text).is_ok_and(|it| it.text == scenario.text)) {
         Some(text) => text.to_owned(),
         None => format!(
-            "# The files that the experiment names have been copied into this one, with any Secret.\n{}",
+            "# The files that the experiment names have been copied into this one.\n# In a saved copy, the values of their Secrets are replaced with placeholders.\n{}",
             scenario.text
         ),
     }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use podlab::session::Progress;
 
-use crate::harness::{Terminal, slow};
+use crate::harness::{Terminal, podlab, slow};
 
 fn write_experiment(folder: &Path, name: &str, colour: &str) {
     let text = format!(
@@ -91,4 +91,38 @@ fn running_again_keeps_the_users_files_but_not_those_of_the_timeline() {
     terminal.types("again\r").types("echo se''cond\r").sees("second").types("again\r");
     terminal.types("sleep 2; echo $(cat notes/a log) e''nd.\r").sees("end.");
     assert!(terminal.screen().contains("mine x end."), "{}", terminal.screen());
+}
+
+#[slow]
+#[test]
+fn no_way_of_saving_writes_a_secret_from_another_file() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::create_dir(folder.path().join("app")).unwrap();
+    let phrase = "it's a \"hush\" phrase ".repeat(9);
+    for (name, text) in [
+        ("app/.env", format!("PASSWORD=hunter2-x\nPIN=471\nLONG={}\n", "zzz".repeat(40))),
+        ("app/kustomization.yaml", "secretGenerator: [{name: db, envs: [.env]}]".into()),
+        ("key.yaml", format!("---\n{{apiVersion: v1, kind: Secret, metadata: {{name: key}}, stringData: {{a: {phrase:?}, b: \"hush\\nhush\\n\"}}}}")),
+        ("e.yaml", "---\n{apiVersion: podlab.dev/v1, kind: Scenario, metadata: {name: day}, spec: {manifests: [app, key.yaml, {apiVersion: v1, kind: Secret, metadata: {name: own}, stringData: {word: written-here}}]}}".into()),
+    ] {
+        fs::write(folder.path().join(name), text).unwrap();
+    }
+
+    let mut terminal = play(folder.path());
+    terminal.types("save\r").sees("day-1.yaml").sees("placeholders");
+    terminal.types("edit\r").sees("GNU nano").types("\x18").sees("$ nano");
+    terminal.types("echo '# mine' >> experiment.yaml; echo do''ne\r").sees("done").types("again\r");
+    terminal.types("save experiment.yaml\r").sees("Saved experiment.yaml");
+    quit(terminal);
+    play(folder.path()).sees("You are back").types("save\r").sees("day-2.yaml");
+
+    for name in ["day-1.yaml", "experiment.yaml", "day-2.yaml"] {
+        let text = fs::read_to_string(folder.path().join(name)).unwrap();
+        for value in ["hunter2", "aHVudGVyMi14", "NDcx", "enp6", "hush"] {
+            assert!(!text.contains(value), "{value} in {name}:\n{text}");
+        }
+        assert!(text.contains("written-here"), "{text}");
+        assert_eq!(text.contains("# mine"), name != "day-1.yaml");
+        assert_eq!(podlab(folder.path(), &format!("run {name}")).0, 0, "{text}");
+    }
 }

@@ -9,6 +9,7 @@ use podlab_app::locale::LocaleExt;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
+use podlab_app::state::outgoing::SecretFilter;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog;
@@ -91,7 +92,7 @@ pub(super) fn replace_session(ui: &mut Ui, mut session: Session, lab: Lab) {
 
 /// Returns what to tell the learner.
 fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
-    let Ui { active: Some(active), computer, locale, .. } = ui else {
+    let Ui { active: Some(active), origin: Some(origin), computer, locale, .. } = ui else {
         return Err(ui.locale.text("lab-nothing-yet"));
     };
     if active.view().lab.draft.opened_with.is_some() {
@@ -112,7 +113,9 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
         .map_err(|error| error.to_string())?
         .ok_or_else(|| locale.text("lab-not-ended"))?;
 
-    let folder = computer.destination.create(&name, text.as_bytes(), locale)?;
+    let filter = SecretFilter::new(origin, active.session.cluster());
+    let has_placeholders = computer.destination.write(&name, text.as_bytes(), &filter)?;
+    let folder = computer.destination.name(locale);
     let is_of_failure = what == Saved::Experiment && programme::shown(active).is_none();
     if is_of_failure || folder.is_none() {
         active.session.submit(Input::WriteFile { name: name.clone(), bytes: text.into_bytes() });
@@ -127,7 +130,8 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
     } else {
         "save-done"
     };
-    Ok(locale.sentence(id, &[("files", &name), ("folder", &folder)]))
+    let saved = locale.sentence(id, &[("files", &name), ("folder", &folder)]);
+    Ok(if has_placeholders { format!("{saved} {}", locale.text("save-withheld")) } else { saved })
 }
 
 /// Carries out a line if it is one of the lab's words, and returns whether it is.

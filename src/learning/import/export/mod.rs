@@ -1,5 +1,6 @@
 //! What a learner has built, as files for a real cluster: manifests, and the sources of podlab's images.
 
+mod foreign_secrets;
 mod images;
 mod objects;
 mod secrets;
@@ -16,6 +17,7 @@ use podlab_scenario::Lesson;
 use crate::as_written::object::key_of;
 use crate::json::{self, text};
 
+pub use foreign_secrets::ForeignSecrets;
 pub use images::Image;
 pub use objects::manifests;
 pub use secrets::Withheld;

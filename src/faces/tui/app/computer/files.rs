@@ -2,6 +2,7 @@
 
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::notification::Notification;
+use podlab_app::state::outgoing::{OutgoingFile, SecretFilter};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
@@ -35,7 +36,7 @@ pub trait OwnFolder {
     /// Also a file that [`Self::files`] leaves out. `None` if there is none.
     fn read(&self, path: &str) -> Result<Option<Vec<u8>>, String>;
 
-    fn write(&mut self, path: &str, content: &[u8]) -> Result<(), String>;
+    fn write(&mut self, file: &OutgoingFile) -> Result<(), String>;
 }
 
 /// The folder in which podlab was started. Nothing in it is read or replaced.
@@ -45,7 +46,7 @@ pub trait StartFolder {
     fn has(&self, file: &str) -> bool;
 
     /// Fails if the file exists.
-    fn create(&self, file: &str, content: &[u8]) -> Result<(), String>;
+    fn create(&self, file: &OutgoingFile) -> Result<(), String>;
 }
 
 /// Where `save` puts files.
@@ -56,7 +57,7 @@ pub(crate) enum Destination {
     Start(Box<dyn StartFolder>),
     Folder(Followed),
     /// With the files that the page has yet to offer.
-    Browser(Files),
+    Browser(Vec<OutgoingFile>),
 }
 
 pub(crate) struct Followed {
@@ -86,24 +87,37 @@ impl Destination {
         }
     }
 
-    /// Writes a file that it does not have, and returns where that is now.
-    pub(crate) fn create(
-        &mut self,
-        file: &str,
-        content: &[u8],
-        locale: &Locale,
-    ) -> Result<Option<String>, String> {
+    /// Returns `None` if files cannot leave the app.
+    pub(crate) fn name(&self, locale: &Locale) -> Option<String> {
         match self {
-            Self::Nowhere => Ok(None),
-            Self::Start(folder) => folder.create(file, content).map(|()| Some(folder.name())),
-            Self::Folder(it) => {
-                it.folder.write(file, content).map(|()| Some(it.folder.name().to_owned()))
-            }
-            Self::Browser(saved) => {
-                saved.insert(file.to_owned(), content.to_vec().into());
-                Ok(Some(locale.text("save-downloads")))
-            }
+            Self::Nowhere => None,
+            Self::Start(folder) => Some(folder.name()),
+            Self::Folder(followed) => Some(followed.folder.name().to_owned()),
+            Self::Browser(_) => Some(locale.text("save-downloads")),
         }
+    }
+
+    /// Writes a file, and returns whether Secret values were withheld from it.
+    pub(crate) fn write(
+        &mut self,
+        path: &str,
+        content: &[u8],
+        filter: &SecretFilter,
+    ) -> Result<bool, String> {
+        let replaced = match self {
+            Self::Folder(followed) if !path.ends_with('/') => followed.folder.read(path)?,
+            _ => None,
+        };
+        let file = filter.apply(path, content, replaced.as_deref().unwrap_or_default());
+        let has_placeholders = file.has_placeholders();
+
+        match self {
+            Self::Nowhere => return Ok(false),
+            Self::Start(folder) => folder.create(&file)?,
+            Self::Folder(followed) => followed.folder.write(&file)?,
+            Self::Browser(saved) => saved.push(file),
+        }
+        Ok(has_placeholders)
     }
 }
 
@@ -132,12 +146,15 @@ pub fn follow_folder(app: &mut App, folder: Box<dyn OwnFolder>) {
 
 /// From now on `save` leaves its files for [`take_saved`].
 pub fn save_by_download(app: &mut App) {
-    app.ui.computer.destination = Destination::Browser(Files::new());
+    app.ui.computer.destination = Destination::Browser(Vec::new());
 }
 
 pub fn take_saved(app: &mut App) -> Files {
     match &mut app.ui.computer.destination {
-        Destination::Browser(saved) => std::mem::take(saved),
+        Destination::Browser(saved) => saved
+            .drain(..)
+            .map(|file| (file.path().to_owned(), file.content().to_vec().into()))
+            .collect(),
         _ => Files::new(),
     }
 }
@@ -267,13 +284,6 @@ impl Followed {
         }
         Ok(changed)
     }
-
-    fn write(&mut self, files: &Files) -> Result<(), String> {
-        for (path, content) in files {
-            self.folder.write(path, content)?;
-        }
-        Ok(())
-    }
 }
 
 pub(super) fn save(ui: &mut Ui, call: &WordCall, paths: &[String], stage: Stage) -> Outcome {
@@ -287,7 +297,7 @@ fn try_save(
     paths: &[String],
     stage: Stage,
 ) -> Result<Outcome, String> {
-    let Ui { computer, active, attempts, locale, .. } = ui;
+    let Ui { computer, active, attempts, locale, origin, .. } = ui;
     let active = active.as_ref().expect("it has the call");
 
     let line = active.terminal().and_then(|terminal| terminal.running()).map_or("", |it| &it.line);
@@ -333,15 +343,17 @@ fn try_save(
         Stage::Answered(_) | Stage::Downloading => return Err(locale.text("save-cancelled")),
     }
 
-    match &mut computer.destination {
-        Destination::Folder(followed) => followed.write(&files)?,
-        Destination::Start(it) => {
-            files.iter().try_for_each(|(name, content)| it.create(name, content))?
-        }
-        Destination::Browser(saved) => saved.extend(files),
-        Destination::Nowhere => unreachable!("it was refused above"),
+    let filter =
+        SecretFilter::new(origin.as_ref().expect("a session is open"), active.session.cluster());
+    let mut has_placeholders = false;
+    for (path, content) in &files {
+        has_placeholders |= computer.destination.write(path, content, &filter)?;
     }
-    let text = about(locale, "save-done", &names, &folder);
+
+    let mut text = about(locale, "save-done", &names, &folder);
+    if has_placeholders {
+        text = format!("{text} {}", locale.text("save-withheld"));
+    }
     // The mirror has to see that both sides agree before either changes again.
     look_now(ui);
     Ok(Outcome::Done(vec![call.reply(0, format!("{text}\n"))]))
