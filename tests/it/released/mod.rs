@@ -108,8 +108,16 @@ const V0_6: Release = Release {
     ),
 };
 
+const V0_7: Release = Release {
+    commit: "40f398f6",
+    attempts: 7,
+    inputs: &["\"podlab-break\"", "\"podlab-protect\"", "experiment.yaml", "check\r", "hand in"],
+    class_code: "539XCK",
+    at_the_seat: ("get configmap watched -o name", "configmap/watched\n"),
+};
+
 /// 0.1 had neither attempts nor classes.
-const RELEASES: [Release; 5] = [V0_2, V0_3, V0_4, V0_5, V0_6];
+const RELEASES: [Release; 6] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -220,6 +228,7 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
         (V0_4, "hello-pod-1", "2:35"),
         (V0_5, "hello-pod-1", "1:25"),
         (V0_6, "hello-pod-1", "0:40"),
+        (V0_7, "hello-pod-1", "4:31"),
     ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
