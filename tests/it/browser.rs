@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use podlab::scenario::catalog;
 use serde_json::{Value, json};
 
-use crate::harness::{Judge, isolated, needs, play_solution, podlab, real};
+use crate::harness::{Judge, is_sampled, isolated, needs, play_solution, podlab, real};
 
 fn node(script: &str) -> Command {
     let mut command = Command::new("node");
@@ -26,7 +26,7 @@ fn every_solution_has_the_same_history_in_the_module() {
         .unwrap();
     replies.next().unwrap().unwrap();
 
-    for scenario in catalog::all().unwrap() {
+    for scenario in catalog::all().unwrap().iter().filter(|lesson| is_sampled(lesson.name())) {
         for (index, solution) in scenario.spec().solutions.iter().enumerate() {
             let name = format!("{} by {}", scenario.name(), solution.name);
             let request = json!({"type": "history", "name": scenario.name(), "solution": index});

@@ -22,13 +22,13 @@ fn seeds_in_the_first_lessons_pass() {
 #[slow]
 #[test]
 fn seeds_in_the_middle_lessons_pass() {
-    assert_seeds_pass(31, 12);
+    assert_seeds_pass(31, sweep(2, 12));
 }
 
 #[slow]
 #[test]
 fn seeds_in_the_control_plane_the_hall_an_exam_and_the_sandbox_pass() {
-    assert_seeds_pass(62, 12);
+    assert_seeds_pass(62, sweep(3, 12));
 }
 
 /// Seed 72: the timeline's script was recorded as the learner's, and ran twice in the replay.

@@ -2,6 +2,7 @@
 //! it ignores, only at compile time, so both are decided here.
 
 mod judge;
+mod sample;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,20 +10,17 @@ use std::fs;
 use proc_macro::{Delimiter, TokenStream, TokenTree};
 
 use judge::Judge;
+use sample::{MAIN_LESSONS, is_sampled};
 
 /// Set by `.ci/run`. No test is ignored for what it needs then, and one without its judge fails.
 const GATE: &str = "PODLAB_GATE";
 
-/// Set by `cargo test-all`.
+/// Set by `cargo test-all` and `.ci/run`.
 const SLOW: &str = "PODLAB_SLOW_TESTS";
 
 /// The variables that decide what runs. The tests are compiled again when one changes.
 const VARIABLES: [&str; 7] =
     [GATE, SLOW, "KUBECTL", "HELM", "JQ", "PODLAB_POSTGRES", "PODLAB_SITE"];
-
-/// The quick suite plays these, besides the first chapter: one for each main subject.
-const MAIN_LESSONS: [&str; 6] =
-    ["pending-cpu", "sigterm", "service", "claims", "ha-masters", "quota"];
 
 /// `#[needs(kubectl, helm)]`: the test is ignored, with the reason, on a machine that lacks one of
 /// them.
@@ -73,8 +71,8 @@ pub fn slow(judges: TokenStream, test: TokenStream) -> TokenStream {
 }
 
 /// `#[each_lesson] fn check(lesson: &str)` makes a test of each file in `scenarios/`, such as
-/// `check::hello_pod`. Those of the first chapter and of the main subjects are in the quick suite,
-/// unless it is `#[each_lesson(slow)]`.
+/// `check::hello_pod`. Those of the first chapter and of the main subjects are in the quick suite.
+/// With `#[each_lesson(slow)]` none is, and those outside the sample are ignored.
 ///
 /// # Panics
 /// If the item is no function, or `scenarios/` cannot be read.
@@ -87,7 +85,13 @@ pub fn each_lesson(suite: TokenStream, check: TokenStream) -> TokenStream {
     let mut tests = String::new();
     for lesson in lessons() {
         let test = lesson.replace('-', "_");
-        let attribute = if quick.contains(&lesson) { "" } else { "#[podlab_test_macros::slow]" };
+        let attribute = if quick.contains(&lesson) {
+            ""
+        } else if suite.is_empty() || is_sampled(&lesson) {
+            "#[podlab_test_macros::slow]"
+        } else {
+            r#"#[podlab_test_macros::slow] #[ignore = "not in the sample"]"#
+        };
         tests += &format!("{attribute} #[test] fn r#{test}() {{ super::{name}({lesson:?}); }}");
     }
 

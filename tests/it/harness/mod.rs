@@ -8,6 +8,8 @@ mod judges;
 mod lesson;
 mod memo;
 mod program;
+#[path = "../../macros/sample.rs"]
+mod sample;
 mod script;
 mod sweep;
 mod terminal;
@@ -24,6 +26,7 @@ pub(crate) use lesson::{lesson_start, play_solution, small_lesson};
 pub(crate) use memo::Memo;
 pub(crate) use podlab_test_macros::{each_lesson, needs, slow};
 pub(crate) use program::{NEW_CLUSTER, podlab, program};
+pub(crate) use sample::is_sampled;
 pub(crate) use script::{play, play_ok};
 pub(crate) use sweep::sweep;
 pub(crate) use terminal::Terminal;

@@ -9,7 +9,7 @@ use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
 
 use super::{lab, plan, told};
-use crate::harness::slow;
+use crate::harness::{slow, sweep};
 
 /// The account of a failure has one of these.
 fn symptoms(failure: &str) -> &'static [&'static str] {
@@ -101,8 +101,24 @@ fn break_application(index: usize) {
     assert_eq!(Application::built_in().len(), 7, "each application needs a test here");
     let cluster = Stage::new(&Application::built_in()[index]).unwrap().install(&[]).unwrap();
 
-    let lacking = break_and_repair(&cluster, failure::built_in().iter());
-    assert!(lacking.len() * 2 < failure::built_in().len(), "{lacking:?}");
+    // The sample has every failure in the first application, and the main ones in the others.
+    let is_main = |name: &str| {
+        [
+            "pending",
+            "sigterm",
+            "no-endpoints",
+            "emptydir-lost",
+            "master-down",
+            "quota-full",
+            "rollout",
+        ]
+        .contains(&name)
+    };
+    let mut failures = Vec::from_iter(failure::built_in());
+    failures.retain(|failure| sweep(index == 0 || is_main(&failure.name), true));
+
+    let lacking = break_and_repair(&cluster, failures.iter().copied());
+    assert!(lacking.len() * 2 < failures.len(), "{lacking:?}");
 }
 
 macro_rules! applications {

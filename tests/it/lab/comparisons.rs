@@ -10,7 +10,7 @@ use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, Run, catalog};
 
 use super::{kiosk, lab, open, plan};
-use crate::harness::slow;
+use crate::harness::{slow, sweep};
 
 fn compare(cluster: &Cluster, plan: Arc<Plan>) -> Comparison {
     let baseline = Rehearsal::new(cluster, &plan).finish().unwrap().outcome;
@@ -63,7 +63,8 @@ fn a_protection_that_only_sets_an_annotation_makes_no_difference_in_95_of_100_ca
         "title": "an annotation",
         "run": [{"spec": {"template": {"metadata": {"annotations": {"luck": "yes"}}}}}],
     }]);
-    let clusters = Vec::from_iter((1..=3).map(lab_with_seed).chain(applications()));
+    let clusters =
+        Vec::from_iter((1..=3).map(lab_with_seed).chain(applications()).step_by(sweep(5, 1)));
     let names = ["sigterm", "rollout", "drain", "crash-loop"];
     let short = names[..3].iter().flat_map(|name| [0, 1_300, 4_100].map(|delay| (*name, delay)));
 
@@ -78,9 +79,9 @@ fn a_protection_that_only_sets_an_annotation_makes_no_difference_in_95_of_100_ca
         }
     }
 
-    assert_eq!(results.len(), 100);
+    assert_eq!(results.len(), sweep(20, 100));
     results.retain(|(.., effects)| *effects != [Some(Effect::Same)]);
-    assert!(results.len() <= 5, "{results:?}");
+    assert!(results.len() <= sweep(1, 5), "{results:?}");
 }
 
 #[slow]
@@ -122,7 +123,7 @@ fn other_names_give_the_same_verdicts() {
 #[test]
 fn with_another_seed_no_row_goes_from_better_to_worse() {
     // The applications have one seed, so they are struck at another time instead.
-    let of_applications = applications().map(|it| [later(&it, 2_300), it]);
+    let of_applications = applications().step_by(sweep(4, 1)).map(|it| [later(&it, 2_300), it]);
     for pair in of_applications.chain([[2, 3].map(lab_with_seed)]) {
         for name in ["sigterm", "rollout"] {
             let [one, other] =

@@ -168,13 +168,14 @@ fn hidden_subject(learner: &Learner) -> Option<TopologyItem> {
 }
 
 fn draw_all(part: usize, parts: usize) {
-    // `cargo test-all` plays all of them, which takes minutes.
-    let stride = if option_env!("PODLAB_SWEEPS").is_some() { parts } else { parts * 10 };
+    let mut lessons = catalog::all().unwrap();
+    lessons.retain(|lesson| super::sample::is_sampled(lesson.name()));
+
     let mut found = Vec::new();
     let mut sights = FirstSights::default();
     let mut on_laptop = Screens::with_site();
 
-    for scenario in catalog::all().unwrap().iter().skip(part).step_by(stride) {
+    for scenario in lessons.iter().skip(part).step_by(parts) {
         let mut steps = std::collections::BTreeSet::new();
         play(scenario, &mut |learner, command| {
             if steps.insert(learner.session().lesson().shown()) {

@@ -49,6 +49,8 @@ mod question;
 mod reference;
 mod review;
 mod room;
+#[path = "../../../../tests/macros/sample.rs"]
+mod sample;
 mod shell;
 mod slip_notes;
 mod story;
