@@ -196,11 +196,19 @@ fn is_rollout_stuck(share: &Share<'_>) -> bool {
     share.with(Ailment::RollingOut).any(Spell::lasts)
 }
 
+/// Whether the cluster prevented the rollout that the entry was meant to test. A release whose new
+/// Pods are created but never become ready was tested, so it only gets a warning.
+fn is_rollout_blocked(share: &Share<'_>) -> bool {
+    let is_pod_refused =
+        share.lines.iter().any(|line| matches!(line.fact, Fact::NotCreated { .. }));
+    is_rollout_stuck(share) && (share.act.plan.is_some() || is_pod_refused)
+}
+
 fn warning(share: &Share<'_>) -> Option<Warning> {
     if no_change(share) == Some(NoChange::AlreadySet) {
         return Some(Warning::NothingChanged);
     }
-    (share.act.plan.is_none() && is_rollout_stuck(share)).then_some(Warning::StuckRollout)
+    (is_rollout_stuck(share) && !is_rollout_blocked(share)).then_some(Warning::StuckRollout)
 }
 
 fn doubt(share: &Share<'_>, focus: Option<&ObjectKey>) -> Option<Unmeasured> {
@@ -213,7 +221,7 @@ fn doubt(share: &Share<'_>, focus: Option<&ObjectKey>) -> Option<Unmeasured> {
     }
 
     // A failure such as `pending` is meant to block its rollout. One that has only a check is a drain.
-    let is_rollout_blocked = act.plan.is_some() && !act.needs_repair() && is_rollout_stuck(share);
+    let is_rollout_blocked = !act.needs_repair() && is_rollout_blocked(share);
     let is_drain_blocked = match &act.plan {
         Some(plan) => {
             plan.failure.run.is_empty() && (act.has_check_failed || act.done_at.is_none())
