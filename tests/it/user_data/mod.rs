@@ -7,6 +7,7 @@ mod crashes;
 mod endings;
 #[cfg(unix)]
 mod experiments;
+#[cfg(unix)]
 mod files;
 #[cfg(unix)]
 mod history;
