@@ -9,7 +9,9 @@ import { measureSight } from "./room.mjs";
 
 const COMPUTER = { viewport: { width: 1440, height: 900 }, permissions: ["clipboard-read", "clipboard-write"], serviceWorkers: "block" };
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, colorScheme: "light", serviceWorkers: "block" };
-const CHAPTER = ["first-pod", "first-manifest", "first-deployment", "first-service", "first-config", "first-volume", "first-rollout", "capstone-guestbook"];
+/** Plays the first `count` items, or all of them with `cargo test-all` and `.ci/run --full`. */
+const sample = (items, count) => (process.env.PODLAB_SWEEPS ? items : items.slice(0, count));
+const CHAPTER = sample(["first-pod", "first-manifest", "first-deployment", "first-service", "first-config", "first-volume", "first-rollout", "capstone-guestbook"], 2);
 const SOLUTION = "kubectl set resources deployment web --requests=cpu=250m";
 
 const readFromRoot = (file) => fs.readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
@@ -60,7 +62,7 @@ async function follow(page, line) {
   if (!command.endsWith("&")) await prompted(page);
 }
 
-test("the first chapter is played from home to its end with the mouse", () =>
+test("the first chapter is played from home with the mouse, one lesson after another", () =>
   visit(COMPUTER, async ({ page, url, sees, click, picture }) => {
     await page.goto(url);
     await click("Run your first Pod");
@@ -230,7 +232,7 @@ test("the time bar is dragged into the past, from where the cluster is rewound a
     await page.locator(".comparison").getByRole("cell", { name: /only-in-b/ }).waitFor();
   }));
 
-for (const [device, options, colorScheme] of [["computer", COMPUTER, "light"], ["computer", COMPUTER, "dark"], ["phone", PHONE, "light"]]) {
+for (const [device, options, colorScheme] of sample([["computer", COMPUTER, "dark"], ["phone", PHONE, "light"], ["computer", COMPUTER, "light"]], 2)) {
   test(`axe finds nothing on a ${device} in ${colorScheme} colours, and with reduced motion nothing moves`, () =>
     visit({ ...options, colorScheme, reducedMotion: "reduce" }, async ({ page, url, sees, click, picture }) => {
       const check = async (text) => {
@@ -305,9 +307,10 @@ test("the address of a failure causes it, and its runs stay beside another view 
     await second.waitFor();
   }));
 
-test("in the terminal view, three lessons are played from home to solved with the mouse alone", async () => {
+test("in the terminal view, lessons are played from home to solved with the mouse alone", async () => {
   const lessons = readFromRoot("tests/it/mouse/lessons.txt").trim().split(/\r?\n\r?\n/).filter((paragraph) => !paragraph.startsWith("#"));
   assert.equal(lessons.length, 3);
+  const played = sample(lessons, 1);
 
   await visit({ viewport: { width: 1280, height: 1000 } }, async ({ page, url, sees, click: clickButton, place, picture }) => {
     const click = async (text) => page.mouse.click(...(await place(text)));
@@ -326,7 +329,7 @@ test("in the terminal view, three lessons are played from home to solved with th
     await page.goto(url);
     await clickButton("Menu");
     await clickButton("Terminal view");
-    for (const [index, lesson] of lessons.entries()) {
+    for (const [index, lesson] of played.entries()) {
       for (const step of lesson.split(/\r?\n/)) await steps[step.split(" ")[0]](step.replace(/^\w+ /, ""));
       await picture(`mouse-${index}`);
       await page.goBack();
@@ -336,7 +339,7 @@ test("in the terminal view, three lessons are played from home to solved with th
     await page.reload();
     await sees("Chapters");
     await clickButton("Back to the page");
-    await sees("3 of 100 solved");
+    await sees(`${played.length} of 100 solved`);
   });
 });
 
