@@ -1,3 +1,5 @@
+# harden.yaml gets everything from `cluster` to `steps`, but with a naive shop: without the lines that end in
+# "# lab only", and with those that begin with "# harden only:".
 apiVersion: podlab.dev/v1
 kind: Scenario
 metadata: {name: lab, labels: {track: sandbox, level: "1"}}
@@ -7,27 +9,43 @@ spec:
     zh-Hant: 實驗室
     zh-Hans: 实验室
   summary:
-    en: Break a small shop in any way you like, see what happens, and compare what would have helped.
-    zh-Hant: 隨意弄壞一間小商店，看看會發生什麼，再比較哪些做法有幫助。
-    zh-Hans: 随意弄坏一间小商店，看看会发生什么，再比较哪些做法有帮助。
+    en: Break a small online shop and see how Kubernetes responds. Then repair it, and compare the fixes.
+    zh-Hant: 弄壞一間小型網路商店，看看 Kubernetes 如何反應。接著修復它，並比較各種解法。
+    zh-Hans: 弄坏一家小型网店，看看 Kubernetes 如何应对。然后修复它，并比较各种解决办法。
   minutes: 10
   cluster:
     controlPlanes: 3
     nodes:
     - name: node-1
-      labels: &first-rack {topology.kubernetes.io/zone: a, hall/rack: "1"}
-      images: &images ["busybox:1.36", "lab/web:1", "lab/worker:1", "redis:8"]
+      labels: &first-rack
+        topology.kubernetes.io/zone: a
+        hall/rack: "1"
+        podlab.dev/coredns: "true"  # lab only
+      images: &images
+      - busybox:1.36
+      - lab/web:1
+      - lab/worker:1
+      - redis:8
+      - registry.k8s.io/coredns/coredns:v1.14.2  # lab only
       kubelet: &kubelet {serverTLSBootstrap: true}
     - {name: node-2, labels: *first-rack, images: *images, kubelet: *kubelet}
-    - {name: node-3, labels: {topology.kubernetes.io/zone: b, hall/rack: "2"}, images: *images, kubelet: *kubelet}
+    - name: node-3
+      labels:
+        topology.kubernetes.io/zone: b
+        hall/rack: "2"
+        podlab.dev/coredns: "true"  # lab only
+      images: *images
+      kubelet: *kubelet
     network: {plugin: calico}
     addons: [coredns, default-storage-class, metrics-server, metallb]
     standInImages: true
+    # As in a large cluster, kube-proxy needs about 1.5s to drop an endpoint, so SIGTERM always fails requests.  # lab only
+    kubeProxy: {otherServices: 6000}  # lab only
   settle: 20s
   images:
   - name: lab/web
     about: >-
-      The shop's pages. It takes two seconds to start, serves 20 requests a second, and finishes those under way on SIGTERM.
+      The shop's pages. It takes two seconds to start, serves two requests at a time, and finishes those under way on SIGTERM.
       /order stores an order in db. /healthz/db asks the database, and /healthz does not.
     tags: ["1"]
     size: 9000000
@@ -65,12 +83,17 @@ spec:
         queue: "4"
         # The queue is measured in the latency of the newcomer, so a quicker path would always find it full.
         routes:
-        - {path: /order, body: "${run:/order}", latency: 101ms}
-        - {path: /healthz/db, body: "${run:/ask-db}", latency: 101ms}
-        - {path: /healthz, body: "ok\n", latency: 101ms}
-        - {path: "*", body: "welcome to the shop\n", latency: 101ms}
+        - path: /order
+          body: "${run:/order}"
+          # One Pod can serve the usual traffic, but two cannot serve a traffic spike.  # lab only
+          latency: &latency 151ms  # lab only
+          # harden only: latency: &latency 101ms
+        - {path: /healthz/db, body: "${run:/ask-db}", latency: *latency}
+        - {path: /healthz, body: "ok\n", latency: *latency}
+        - {path: "*", body: "welcome to the shop\n", latency: *latency}
       memory: {start: 16Mi, growTo: 64Mi, over: 8s}
-      cpu: {idle: 2m, perRequest: 4ms}
+      cpu: {idle: 2m, perRequest: 7ms}  # lab only
+      # harden only: cpu: {idle: 2m, perRequest: 4ms}
       signals:
         TERM: {log: [finishing open requests], exit: 0, after: 50ms, drain: true, drainTimeout: 25s, lastLog: [closed]}
   - name: lab/worker
@@ -108,12 +131,17 @@ spec:
     kind: Deployment
     metadata: {name: web}
     spec:
+      replicas: 2  # lab only
       selector: {matchLabels: {app: web}}
       template:
         metadata: {labels: {app: web}}
         spec:
           containers:
-          - {name: web, image: "lab/web:1", ports: [{containerPort: 8080}], resources: {requests: {cpu: 100m}}}
+          - name: web
+            image: "lab/web:1"
+            ports: [{containerPort: 8080}]
+            resources: {requests: {cpu: 100m}}
+            readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}  # lab only
   - apiVersion: v1
     kind: Service
     metadata: {name: web}
@@ -139,6 +167,11 @@ spec:
       template:
         metadata: {labels: {app: db}}
         spec:
+          affinity:  # lab only
+            podAntiAffinity:  # lab only
+              preferredDuringSchedulingIgnoredDuringExecution:  # lab only
+              - weight: 100  # lab only
+                podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}  # lab only
           containers:
           - name: db
             image: "redis:8"
@@ -156,28 +189,12 @@ spec:
   steps:
   - say:
       en: |
-        This shop was built with nothing to protect it. Visitors call `web`, which stores their orders in `db`, and `worker`
-        packs them.
-
-        Press `? x` to choose a failure. You will see what happens, what it costs, and what would have helped.
-
-        You can also break something yourself:
-
-            kubectl delete pod -l app=web
+        This cluster runs a small online shop: `web` serves visitors and stores their orders in `db`, and `worker` packs them.
+        Break any part of it and see what happens to the requests. Then repair it, or apply a fix and try the same failure again.
       zh-Hant: |
-        這間商店建立時沒有任何保護。訪客呼叫 `web`，它把訂單存進 `db`，再由 `worker` 包裝。
-
-        按 `? x` 選一種故障。你會看到發生了什麼、代價多大，以及哪些做法有幫助。
-
-        你也可以自己動手弄壞它：
-
-            kubectl delete pod -l app=web
+        這個叢集執行一間小型網路商店：`web` 服務訪客並把訂單存進 `db`，再由 `worker` 包裝。
+        弄壞其中任何一部分，看看請求會受到什麼影響。接著修復它，或套用一種解法後再試一次同樣的故障。
       zh-Hans: |
-        这家商店搭建时没有任何保护。访客调用 `web`，它把订单存入 `db`，再由 `worker` 打包。
-
-        按 `? x` 选一种故障。你会看到发生了什么、代价多大，以及哪些做法有帮助。
-
-        你也可以自己动手弄坏它：
-
-            kubectl delete pod -l app=web
+        这个集群运行着一家小型网店：`web` 服务访客并把订单存入 `db`，再由 `worker` 打包。
+        弄坏其中任何一部分，看看请求会受到什么影响。然后修复它，或应用一种解决办法后再试一次同样的故障。
   solutions: []

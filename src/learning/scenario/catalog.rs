@@ -145,8 +145,14 @@ static HARDEN_TEXT: LazyLock<String> = LazyLock::new(|| {
     let place = |field| LAB_TEXT.find(field).expect("a test loads it");
     let shop = &LAB_TEXT[place("\n  cluster:")..place("\n  steps:")];
     include_str!("../../../assets/harden.yaml")
-        .replace("\n  # The shop of lab.yaml is put here.", shop)
+        .replace("\n  # The shop of lab.yaml is put here.", &naive(shop))
 });
+
+/// The lab's shop without what protects it, which is the learner's to add.
+fn naive(shop: &str) -> String {
+    let shared = shop.lines().filter(|line| !line.ends_with("# lab only"));
+    Vec::from_iter(shared.map(|line| line.replace("# harden only: ", ""))).join("\n")
+}
 
 /// A small shop that has all that any [failure](crate::failure) needs.
 ///

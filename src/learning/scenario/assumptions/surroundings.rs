@@ -1,9 +1,12 @@
 //! Sets up the parts of the cluster that are podlab's choice, so that they do not decide a result.
 
+use serde_json::json;
+
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
+use podlab_model::core::Node;
 use podlab_model::well_known::ZONE_LABEL;
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 use crate::failure::{Need, is_installed, workload_of};
 use crate::setup_command::kubectl;
@@ -12,10 +15,19 @@ use crate::setup_command::kubectl;
 const START_TIME: SimDuration = SimDuration::from_secs(30);
 /// A quota that podlab adds has room for so many more Pods.
 const QUOTA_ROOM: usize = 2;
+/// If any node has this label, CoreDNS runs only on such nodes. A label is part of `spec.cluster`, so
+/// it also applies to the scenarios that are saved from the lab.
+const DNS_NODE_LABEL: &str = "podlab.dev/coredns";
 
 /// Both Pods of CoreDNS often start on the first node that is ready. A new one avoids that node.
 pub(crate) fn spread_dns(cluster: &mut Cluster) -> Result<(), String> {
     let dns = ObjectKey::new(Kind::Deployment, "kube-system", "coredns");
+    if is_dns_misplaced(cluster, &dns) {
+        let pod_spec = json!({"nodeSelector": {DNS_NODE_LABEL: "true"}});
+        let patch = json!({"spec": {"template": {"spec": pod_spec}}});
+        return kubectl(cluster, &format!("-n kube-system patch {dns} -p '{patch}'"));
+    }
+
     let mut pods = cluster.all::<Pod>();
     pods.retain(|pod| workload_of(pod) == dns);
 
@@ -26,6 +38,15 @@ pub(crate) fn spread_dns(cluster: &mut Cluster) -> Result<(), String> {
         ),
         _ => Ok(()),
     }
+}
+
+/// Whether some nodes are labelled for CoreDNS, and its Deployment does not select them yet.
+fn is_dns_misplaced(cluster: &Cluster, dns: &ObjectKey) -> bool {
+    let is_labelled = |node: &Node| node.metadata.label(DNS_NODE_LABEL) == Some("true");
+    let lacks_selector = |deployment: Object| {
+        deployment.to_value()["spec"]["template"]["spec"]["nodeSelector"][DNS_NODE_LABEL].is_null()
+    };
+    cluster.count::<Node>(is_labelled) > 0 && cluster.object(dns).is_some_and(lacks_selector)
 }
 
 /// Neither the DNS nor podlab's ingress controller is left to depend on one machine.
