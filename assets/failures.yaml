@@ -189,6 +189,24 @@
     run: [{container: {command: [sh, -c, "${command} & trap 'kill $!; wait $!; exit $?' TERM; wait $!"]}}]
   lesson: sigterm
 
+- name: crash
+  group: pods
+  title:
+    en: A container crashes once
+    zh-Hant: 容器當掉一次
+    zh-Hans: 容器崩溃一次
+  words: [kill, restart, container]
+  say:
+    en: The container ${container} in Pod ${pod} is killed once.
+    zh-Hant: Pod ${pod} 中的容器 ${container} 被強制終止一次。
+    zh-Hans: Pod ${pod} 中的容器 ${container} 被强制终止一次。
+  run: ["fault KillContainer ${namespace}/${pod} ${container}"]
+  protections:
+  - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
+  - *replicas
+  - *min-replicas
+  lesson: crash-loop
+
 - name: crash-loop
   group: pods
   title:
@@ -205,7 +223,7 @@
   run: [{container: {command: [sh, -c, "sleep 3; echo no config file; exit 1"]}}]
   undo: ["${rollback}"]
   protections:
-  - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
+  - *readiness
   - title: "minReadySeconds: 10"
     say:
       en: A new Pod has to stay ready for this long before the rollout goes on.
@@ -311,6 +329,47 @@
       zh-Hans: 启动探针通过之后，存活探针才会开始，所以启动慢不再被当成卡住。
     run: [{container: {startupProbe: {exec: null, httpGet: null, grpc: null, tcpSocket: {port: "${port}"}, periodSeconds: 2, failureThreshold: 30}}}]
   - *readiness
+  lesson: probes
+
+- name: not-ready
+  group: pods
+  title:
+    en: A readiness probe fails
+    zh-Hant: 就緒探測失敗
+    zh-Hans: 就绪探针失败
+  words: [unready, readiness, Unhealthy, endpoints, 0/1]
+  say:
+    en: Pod ${pod} starts failing its readiness probe. Its containers keep running.
+    zh-Hant: Pod ${pod} 的就緒探測開始失敗，它的容器仍繼續執行。
+    zh-Hans: Pod ${pod} 的就绪探针开始失败，它的容器仍继续运行。
+  needs: [readiness-probe]
+  run: ["kubectl annotate pod ${pod} podlab.dev/not-ready=true --overwrite"]
+  # Unlike a name, a selector is no error if the Pod has been deleted meanwhile.
+  undo: ["kubectl annotate pod --field-selector metadata.name=${pod} podlab.dev/not-ready-"]
+  # With the default settings, a probe has to fail for 30s before the Pod counts as not ready.
+  watch: 40s
+  protections:
+  - title:
+      en: a second replica
+      zh-Hant: 第二個副本
+      zh-Hans: 第二个副本
+    say:
+      en: The Service sends all requests to the Pod that is still ready.
+      zh-Hant: Service 會把所有請求送到仍然就緒的那個 Pod。
+      zh-Hans: Service 会把所有请求发到仍然就绪的那个 Pod。
+    needs: [scalable]
+    run: [{spec: {replicas: "${atLeastTwo}"}}]
+  - title:
+      en: deleting the Pod after 45s
+      zh-Hant: 45 秒後刪除該 Pod
+      zh-Hans: 45 秒后删除该 Pod
+    say:
+      en: Kubernetes never restarts or replaces a Pod because it is not ready. Deleting it makes its controller create a new one.
+      zh-Hant: Kubernetes 不會因為 Pod 未就緒就重新啟動或替換它。刪除它之後，控制器才會建立新的 Pod。
+      zh-Hans: Kubernetes 不会因为 Pod 未就绪就重启或替换它。删除它之后，控制器才会创建新的 Pod。
+    needs: [workload]
+    after: 45s
+    run: ["kubectl delete pod ${pod} --wait=false"]
   lesson: probes
 
 - name: pending-selector
@@ -836,7 +895,7 @@
   - kubectl exec ${pod} -c ${container} -- touch /lab-notes/order
   - kubectl delete pod ${pod}
   - kubectl rollout status ${workload} --timeout=3m
-  check: kubectl exec ${pod} -c ${container} -- ls /lab-notes/order
+  check: kubectl exec ${newestPod} -c ${container} -- ls /lab-notes/order
   undo: ["${rollback}"]
   cost: data
   protections:
@@ -844,6 +903,10 @@
       en: a claim in its place
       zh-Hant: 改用 PVC
       zh-Hans: 改用 PVC
+    say:
+      en: A PVC outlives its Pod. A ReadWriteOnce volume attaches to only one node, so the workload runs a single replica.
+      zh-Hant: Pod 消失後 PVC 仍會保留。ReadWriteOnce 磁碟區只能掛接到一個節點，所以工作負載只執行一個副本。
+      zh-Hans: Pod 消失后 PVC 仍会保留。ReadWriteOnce 卷只能挂接到一个节点，所以工作负载只运行一个副本。
     needs: [storage-class]
     run:
     - apply:
@@ -851,7 +914,9 @@
         kind: PersistentVolumeClaim
         metadata: {name: lab-notes}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-    - pod: {volumes: [{name: lab-notes, emptyDir: null, persistentVolumeClaim: {claimName: lab-notes}}]}
+    - spec:
+        replicas: 1
+        template: {spec: {volumes: [{name: lab-notes, emptyDir: null, persistentVolumeClaim: {claimName: lab-notes}}]}}
   lesson: which-volume
 
 - name: claim-deleted
@@ -1022,7 +1087,8 @@
       zh-Hant: 一台 master
       zh-Hans: 一台 master
     masters: 1
-  - title:
+  - &three-masters
+    title:
       en: three masters
       zh-Hant: 三台 master
       zh-Hans: 三台 master
@@ -1076,11 +1142,49 @@
     zh-Hant: 網路不再連通 ${master} 與其他機器。
     zh-Hans: 网络不再连通 ${master} 与其他机器。
   needs: [three-masters]
-  run: ["fault Partition ${master}"]
-  undo: [fault Heal]
+  run: ["fault Disconnect ${master}"]
+  undo: ["fault Reconnect ${master}"]
   cost: api
   protections: [*five-masters]
   lesson: quorum
+
+- name: api-server-down
+  group: control-plane
+  title:
+    en: An API server stops
+    zh-Hant: 一個 API server 停止
+    zh-Hans: 一个 API server 停止
+  words: [kube-apiserver, load balancer, connection refused, "6443"]
+  target: master
+  say:
+    en: kube-apiserver is stopped on ${master}. The machine and its etcd member keep running.
+    zh-Hant: ${master} 上的 kube-apiserver 被停止。這台機器和它的 etcd 成員仍繼續執行。
+    zh-Hans: ${master} 上的 kube-apiserver 被停止。这台机器和它的 etcd 成员仍继续运行。
+  run: ["fault StopComponent kube-apiserver ${master}"]
+  undo: ["fault StartComponent kube-apiserver ${master}"]
+  cost: api
+  protections: [*three-masters]
+  lesson: ha-masters
+
+- name: etcd-slow
+  group: control-plane
+  title:
+    en: etcd's disk is slow
+    zh-Hant: etcd 的磁碟變慢
+    zh-Hans: etcd 的磁盘变慢
+  words: [fsync, slow disk, latency, election]
+  target: master
+  say:
+    en: Each write to etcd's disk on ${master} now takes 2s.
+    zh-Hant: ${master} 上的 etcd 現在每次寫入磁碟都要 2 秒。
+    zh-Hans: ${master} 上的 etcd 现在每次写入磁盘都要 2 秒。
+  # That is as long as the longest election timeout, so a leader always loses the lead.
+  run: ["fault SlowDisk ${master} 2000"]
+  undo: ["fault SlowDisk ${master} ${diskMillis}"]
+  watch: 30s
+  cost: recovery
+  protections: [*three-masters]
+  lesson: etcd-disk
 
 - name: no-scheduler
   group: control-plane
@@ -1339,8 +1443,8 @@
     en: The network no longer connects ${node} to the other machines.
     zh-Hant: 網路不再連通 ${node} 與其他機器。
     zh-Hans: 网络不再连通 ${node} 与其他机器。
-  run: ["fault Partition ${node}"]
-  undo: [fault Heal]
+  run: ["fault Disconnect ${node}"]
+  undo: ["fault Reconnect ${node}"]
   protections: [*toleration, *replicas]
   lesson: worker-dies
 
@@ -1381,7 +1485,7 @@
     zh-Hans: 进出 ${node} 的封包有一半丢失。
   needs: [visitors]
   run: ["fault LossyNetwork ${node} 50"]
-  undo: [fault Heal]
+  undo: ["fault LossyNetwork ${node} 0"]
   watch: 30s
   protections: [*readiness, *replicas]
 

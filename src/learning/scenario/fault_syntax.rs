@@ -9,6 +9,12 @@ use podlab_cluster::Fault;
 use podlab_cluster::fault::target::split_namespace;
 use podlab_model::{from_value, suggest};
 
+/// `fault Disconnect node-1` adds a machine to the partition. It is no [`Fault`] of its own, but
+/// becomes one when it is called.
+pub(super) const DISCONNECT: &str = "Disconnect";
+/// `fault Reconnect node-1` takes a machine out of the partition.
+pub(super) const RECONNECT: &str = "Reconnect";
+
 pub struct FaultSyntax {
     pub name: String,
     pub about: String,

@@ -277,6 +277,8 @@ probe-fails = { $container } 的{ $probe ->
     [liveness] 存活探针
    *[readiness] 就绪探针
   }失败。
+probe-forced = { $container } 的就绪探针失败，因为 Pod 带有注解 { $annotation }，podlab 用它来注入这种故障。
+remove-probe-annotation = 移除这个注解。
 slow-starter = 容器 { $container } 还没启动完就被终止：它需要大约 { $needed }，但它的{ $probe ->
     [startup] 启动探针
     [liveness] 存活探针

@@ -277,6 +277,8 @@ probe-fails = { $container } 的{ $probe ->
     [liveness] 存活探測
    *[readiness] 就緒探測
   }失敗。
+probe-forced = { $container } 的就緒探測失敗，因為 Pod 帶有註解 { $annotation }，podlab 用它來注入這種故障。
+remove-probe-annotation = 移除這個註解。
 slow-starter = 容器 { $container } 還沒啟動完就被終止：它需要大約 { $needed }，但它的{ $probe ->
     [startup] 啟動探測
     [liveness] 存活探測

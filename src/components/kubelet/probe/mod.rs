@@ -14,6 +14,17 @@ pub(crate) mod url;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{ExecId, SocketId};
 use podlab_model::core::{Container, Probe};
+use podlab_model::{Meta, Pod};
+
+/// Makes every readiness probe of a Pod fail. Only podlab knows it: the failure `not-ready` sets it,
+/// because no command could break a probe of any type in any image.
+pub const NOT_READY_ANNOTATION: &str = "podlab.dev/not-ready";
+
+/// Whether [`NOT_READY_ANNOTATION`] is set.
+#[must_use]
+pub fn is_forced_not_ready(pod: &Pod) -> bool {
+    pod.metadata.annotation(NOT_READY_ANNOTATION) == Some("true")
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ProbeKind {

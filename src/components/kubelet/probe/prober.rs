@@ -16,7 +16,10 @@ use podlab_model::{LazyPodStatus, Pod};
 use super::control_plane::{self, Reply};
 use super::redirect::{REDIRECTS_MAX, Redirect};
 use super::target::Target;
-use super::{Attempt, ProbeKind, ProbeResult, ProbeWorker, result, scheme, seconds, timer_number};
+use super::{
+    Attempt, NOT_READY_ANNOTATION, ProbeKind, ProbeResult, ProbeWorker, is_forced_not_ready,
+    result, scheme, seconds, timer_number,
+};
 use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
 use crate::pod::sandbox::PodSandbox;
@@ -253,6 +256,11 @@ impl<'a> Prober<'a> {
         };
         self.slot.probes[position].attempt = None;
 
+        let result = if kind == ProbeKind::Readiness && is_forced_not_ready(self.pod) {
+            ProbeResult::Failure(format!("injected by the annotation {NOT_READY_ANNOTATION}"))
+        } else {
+            result
+        };
         self.write_event(kind, &result, scope);
         let (is_good, threshold) = match result {
             ProbeResult::Success | ProbeResult::Warning(_) => {

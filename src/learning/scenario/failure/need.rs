@@ -128,6 +128,7 @@ impl Need {
                 "`podlab why --in SCENARIO` or `podlab check FOLDER` tells why a Pod is not ready"
             }
             Self::Memory => "a stand-in uses less, unless `images` describes its program",
+            Self::ReadinessProbe => "add a `readinessProbe` to the container",
             Self::Visitors => "`load` sends some to a URL",
             Self::Quota => "add one to the manifests, in the namespace of the target",
             Self::Policies => "write cluster: {network: {plugin: calico}}",
@@ -177,7 +178,12 @@ impl Need {
                 let stopping = Stopping::of(cluster, site)?;
                 stopping.needed_seconds >= stopping.grace_seconds.max(1)
             }
-            Self::ReadinessProbe => site.container()?.readiness_probe.is_some(),
+            Self::ReadinessProbe => site
+                .pod()?
+                .spec
+                .containers
+                .iter()
+                .any(|container| container.readiness_probe.is_some()),
             Self::Shell => site.running(cluster)?.image.spec.shell.is_some(),
             Self::Port => site.port(cluster).is_ok(),
             Self::Memory => site.mebibytes_used(cluster).is_ok(),

@@ -16,7 +16,7 @@ use super::site::Site;
 use super::spec::{Change, Edit, Failure, Protection, Target};
 use super::survey::{Survey, find_object};
 use super::timed::Break;
-use super::variable::{Variable, names_in, ready_siblings};
+use super::variable::{Variable, names_in};
 use crate::format::{Amount, Share};
 use crate::text::Text;
 
@@ -82,7 +82,11 @@ impl Plan {
         }
 
         let plans = sites.iter().filter_map(|site| Self::at(failure, cluster, site).ok());
-        let plans: Vec<Self> = plans.take(count).collect();
+        let mut plans: Vec<Self> = plans.take(count).collect();
+        // The name of the selected object leads only to the first of them.
+        if plans.first().is_some_and(|plan| plan.decisive_selection().is_some()) {
+            plans.truncate(1);
+        }
         match sites.first() {
             _ if !plans.is_empty() => Ok(plans),
             None if failure.target == Target::Master => Err(Need::Master),
@@ -156,7 +160,7 @@ impl Plan {
         let implied =
             (is_one_pod && plan.values.contains_key(&Variable::Pods)).then_some(Amount::Count(1));
         if let Some(amount) = wanted.count.or(implied) {
-            let names = ready_siblings(cluster, plan.site.pod()?);
+            let names = plan.site.ready_pods(cluster)?;
             let count = match amount {
                 Amount::Count(count) => count.min(names.len() as u64),
                 Amount::Share(share) => (share.0 * names.len() as u64).div_ceil(Share::ALL.0),
@@ -321,22 +325,76 @@ impl Plan {
         self.values.contains_key(&Variable::Majority)
     }
 
-    /// Whether both are the same failure of the same target.
+    /// Whether both are the same failure of the same target. Where the repair is made to one Pod or
+    /// one quota, that has to be the same too, since neither repair would end the other failure.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
-        self.failure.name == other.failure.name && self.target == other.target
+        let repaired = |plan: &Self| {
+            let undo = plan.failure.undo.iter().filter_map(|change| match change {
+                Change::Command(line) if line.contains("${pod}") => Some(Variable::Pod),
+                Change::Edit(Edit::Quota(_)) => Some(Variable::Quota),
+                _ => None,
+            });
+            Vec::from_iter(undo.map(|variable| plan.values.get(&variable).cloned()))
+        };
+        self.failure.name == other.failure.name
+            && self.target == other.target
+            && repaired(self) == repaired(other)
     }
 
     /// The argument with which [`Self::new`] finds the same site.
     pub(super) fn site_name(&self) -> Option<String> {
         let target = self.target.as_ref()?;
-        Some(match (self.failure.target, self.site.pod()) {
-            (Target::Workload | Target::Node, Ok(pod)) => {
-                format!("{}/pod/{}", pod.metadata.namespace(), pod.metadata.name())
-            }
-            _ if target.namespace.is_empty() => target.to_string(),
-            _ => format!("{}/{target}", target.namespace),
+        let pod = self
+            .pod_key()
+            .filter(|_| matches!(self.failure.target, Target::Workload | Target::Node));
+        let key = self.decisive_selection().or(pod.as_ref()).unwrap_or(target);
+        Some(match &*key.namespace {
+            "" => key.to_string(),
+            namespace => format!("{namespace}/{key}"),
         })
+    }
+
+    /// The `target` with which an entry of a timeline hits the same object in the same cluster. That
+    /// is the workload if it leads to the same commands, since its name survives a change to the
+    /// file. `None` for a failure of the whole cluster.
+    #[must_use]
+    pub fn target_for_file(&self, cluster: &Cluster) -> Option<String> {
+        let target = self.target.as_ref()?;
+        let name_of = |key: &ObjectKey| match &*key.namespace {
+            "" | "default" => key.to_string(),
+            namespace => format!("{namespace}/{key}"),
+        };
+
+        // The protections do not change the commands, and some are slow to plan.
+        let failure = Failure { protections: Vec::new(), ..self.failure.clone() };
+        let commands = |plan: &Self| (plan.causes(), plan.commands(&failure.undo));
+        let is_equivalent = |name: &String| {
+            Self::new(&failure, cluster, Some(name))
+                .is_ok_and(|plan| commands(&plan) == commands(self))
+        };
+        let workload = self.site.focus().as_ref().map(name_of).filter(is_equivalent);
+
+        let pod = self.pod_key().filter(|_| self.failure.target == Target::Workload);
+        let exact = self.decisive_selection().or(pod.as_ref()).unwrap_or(target);
+        Some(workload.unwrap_or_else(|| name_of(exact)))
+    }
+
+    /// The selected object, if the site's Pod would not lead back to it: the Pod may move to another
+    /// node, and may belong to several quotas and Services.
+    fn decisive_selection(&self) -> Option<&ObjectKey> {
+        let uses = |variable: Variable| self.values.contains_key(&variable);
+        self.site.selected.as_ref().filter(|key| match (self.failure.target, key.kind) {
+            (Target::Node, Kind::Node) => true,
+            (Target::Workload, Kind::ResourceQuota) => uses(Variable::Quota),
+            (Target::Workload, Kind::Service) => uses(Variable::Pods),
+            _ => false,
+        })
+    }
+
+    fn pod_key(&self) -> Option<ObjectKey> {
+        let metadata = &self.site.pod().ok()?.metadata;
+        Some(ObjectKey::new(Kind::Pod, metadata.namespace(), metadata.name()))
     }
 
     /// Puts the values of the variables into a text.

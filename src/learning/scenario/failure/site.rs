@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use podlab_apiserver::admission::resource_quota;
 use podlab_cluster::Cluster;
 use podlab_machine::kernel::Container as RunningContainer;
-use podlab_model::core::{Container, Node, Service};
+use podlab_model::core::{Container, Node, ResourceQuota, Service};
 use podlab_model::metav1::IntOrString;
 use podlab_model::well_known::ZONE_LABEL;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -14,7 +15,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use super::database::is_database;
 use super::need::Need;
 use super::spec::Target;
-use super::survey::{mounts, pod_sites};
+use super::survey::{mounts, pod_sites, selects};
 
 /// Half of it still lets the runtime create a container.
 const MEBIBYTES_MIN: u64 = 12;
@@ -27,6 +28,8 @@ pub struct Site {
     pub(super) service: Option<Object>,
     pub(super) claim: Option<Mount>,
     pub(super) machine: Option<Arc<str>>,
+    /// The object that was selected, if any. A failure hits that one, and not another of its kind.
+    pub(super) selected: Option<ObjectKey>,
 }
 
 /// A claim, and where a container of the Pod has it.
@@ -52,6 +55,21 @@ pub(super) struct Place {
 impl Site {
     pub(super) fn of_machine(name: Arc<str>) -> Self {
         Self { machine: Some(name), ..Self::default() }
+    }
+
+    /// Makes the site use this object in place of the first one that belongs to its Pod.
+    pub(super) fn select(&mut self, cluster: &Cluster, key: &ObjectKey) {
+        match key.kind {
+            Kind::Service => self.service = cluster.object(key),
+            Kind::PersistentVolumeClaim => self.claim = self.find_mount(Some(key)),
+            _ => {}
+        }
+        self.selected = Some(key.clone());
+    }
+
+    /// The selected object, if it is of this kind.
+    pub(super) fn selected(&self, kind: Kind) -> Option<&ObjectKey> {
+        self.selected.as_ref().filter(|key| key.kind == kind)
     }
 
     /// The workload of its Pod, which an account is about.
@@ -105,7 +123,40 @@ impl Site {
         let Some(focus) = self.focus() else { return Some(self.clone()) };
         let is_own = |pod: &Pod| workload_of(pod) == focus;
         let here = pod_sites(cluster, &|pod| is_own(pod) && pod.node() == self.machine.as_ref());
-        here.into_iter().next().or_else(|| pod_sites(cluster, &is_own).pop())
+        let mut site = here.into_iter().next().or_else(|| pod_sites(cluster, &is_own).pop())?;
+
+        let still_applies = |key: &&ObjectKey| match key.kind {
+            Kind::Node => site.machine == self.machine,
+            Kind::Service | Kind::PersistentVolumeClaim | Kind::ResourceQuota => {
+                cluster.object(key).is_some()
+            }
+            _ => false,
+        };
+        if let Some(key) = self.selected.as_ref().filter(still_applies) {
+            site.select(cluster, key);
+        }
+        Some(site)
+    }
+
+    /// The names of its Pod and then of the other ready ones: those behind the selected Service, or
+    /// else those of its workload.
+    pub(super) fn ready_pods(&self, cluster: &Cluster) -> Result<Vec<String>, Need> {
+        let own = self.pod()?;
+        let workload = workload_of(own);
+        let service = self.selected(Kind::Service).and(self.service.as_ref());
+        let belongs = |pod: &Pod| match service {
+            Some(service) => selects(service, pod),
+            None => workload_of(pod) == workload,
+        };
+
+        let mut names = vec![own.metadata.name().to_owned()];
+        for pod in cluster.all::<Pod>() {
+            let is_up = pod.is_ready() && !pod.metadata.is_terminating();
+            if is_up && pod.metadata.name() != own.metadata.name() && belongs(&pod) {
+                names.push(pod.metadata.name().to_owned());
+            }
+        }
+        Ok(names)
     }
 
     pub(super) fn pod(&self) -> Result<&Pod, Need> {
@@ -188,13 +239,30 @@ impl Site {
         self.claim.as_ref().ok_or(Need::Claim)
     }
 
-    /// One that counts every Pod of the namespace.
+    /// The selected one if it counts the Pod, or else one that counts every Pod of the namespace.
     pub(super) fn quota(&self, cluster: &Cluster) -> Result<Value, Need> {
+        if let Some(key) = self.selected(Kind::ResourceQuota) {
+            let pod = self.pod.as_ref().ok_or(Need::Pod)?;
+            let quota = cluster.object(key).filter(|quota| counts(quota, pod));
+            return quota.map(|quota| quota.to_value()).ok_or(Need::Quota);
+        }
+
         let mut quotas =
             in_namespace(cluster, Kind::ResourceQuota, self.pod()?.metadata.namespace());
         let has_no_scope =
             |it: &Value| it["spec"]["scopes"].is_null() && it["spec"]["scopeSelector"].is_null();
         quotas.find(has_no_scope).ok_or(Need::Quota)
+    }
+
+    /// How many Pods its quota counts.
+    pub(super) fn pods_in_quota(&self, cluster: &Cluster) -> Result<usize, Need> {
+        let namespace = self.pod()?.metadata.namespace();
+        let quota = self.selected(Kind::ResourceQuota).and_then(|key| cluster.object(key));
+
+        let mut pods = cluster.all::<Pod>();
+        pods.retain(|pod| pod.metadata.namespace() == namespace && pod.is_active());
+        pods.retain(|pod| quota.as_ref().is_none_or(|quota| counts(quota, pod)));
+        Ok(pods.len())
     }
 
     pub(super) fn node(&self) -> Result<&str, Need> {
@@ -236,10 +304,19 @@ impl Site {
     /// Its own machine if that is a master, or else the one on which etcd's leader runs.
     pub(super) fn master<'c>(&self, cluster: &'c Cluster) -> Result<&'c str, Need> {
         let masters = cluster.control_plane_nodes().iter().filter(|it| it.is_on);
-        let best = masters
-            .min_by_key(|it| (Some(&it.name) != self.machine.as_ref(), !it.etcd.is_leader()));
+        let best = masters.min_by_key(|master| {
+            // A leader that has just been cut off still believes that it leads.
+            let is_cut_off = cluster.is_partitioned(&master.name);
+            (Some(&master.name) != self.machine.as_ref(), is_cut_off, !master.etcd.is_leader())
+        });
         best.map(|it| &*it.name).ok_or(Need::Master)
     }
+}
+
+/// Whether a Pod is in the scopes of a quota.
+fn counts(quota: &Object, pod: &Arc<Pod>) -> bool {
+    let pod = Object::Pod(Arc::clone(pod));
+    quota.get::<ResourceQuota>().is_some_and(|quota| resource_quota::applies(quota, &pod))
 }
 
 /// The latest instance of a container on the machine of its Pod.

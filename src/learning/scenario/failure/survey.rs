@@ -8,6 +8,7 @@ use podlab_model::core::{Container, Service};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, suggest};
 
 use super::application::is_pod_of_application;
+use super::need::Need;
 use super::plan::PlanError;
 use super::site::{Mount, Site, workload_of};
 use super::spec::Target;
@@ -57,22 +58,34 @@ impl Survey {
             Kind::Pod => *pod.metadata.name() == *key.name,
             Kind::Service => object.as_ref().is_some_and(|service| selects(service, pod)),
             Kind::PersistentVolumeClaim => {
-                pod.spec.containers.iter().flat_map(|it| mounts(pod, it)).any(|it| it.claim == *key)
+                let volumes = pod.spec.volumes.iter().flatten();
+                let mut claims =
+                    volumes.filter_map(|volume| volume.persistent_volume_claim.as_ref());
+                claims.any(|claim| *claim.claim_name == *key.name)
             }
             Kind::ResourceQuota => true,
             _ => workload_of(pod) == *key,
         };
 
         let mut sites = pod_sites(cluster, &belongs);
-        for site in &mut sites {
-            match key.kind {
-                Kind::Service => site.service.clone_from(&object),
-                Kind::PersistentVolumeClaim => site.claim = site.find_mount(Some(key)),
-                _ => {}
+        match key.kind {
+            Kind::Node if cluster.is_on(&key.name) => {
+                sites.push(Site::of_machine(Arc::clone(&key.name)));
             }
+            // Failures add up, so a Pod that has stopped being ready can still be selected.
+            Kind::Pod if sites.is_empty() => {
+                let is_running = |pod: &Pod| pod.phase() == "Running";
+                sites = sites_of_pods(cluster, &|pod| is_running(pod) && belongs(pod));
+            }
+            // More replicas of a database, or of an autoscaled workload, would be another failure.
+            Kind::ResourceQuota => {
+                sites.stable_sort_by_key(|site| Need::Scalable.check(cluster, site).is_err());
+            }
+            _ => {}
         }
-        if key.kind == Kind::Node && cluster.is_on(&key.name) {
-            sites.push(Site::of_machine(Arc::clone(&key.name)));
+
+        for site in &mut sites {
+            site.select(cluster, key);
         }
         Self { sites, around: Some(key.kind) }
     }
@@ -120,10 +133,14 @@ impl Survey {
 
 /// One for each workload. That of a workload which visitors reach comes first.
 pub(super) fn pod_sites(cluster: &Cluster, is_wanted: &dyn Fn(&Pod) -> bool) -> Vec<Site> {
+    sites_of_pods(cluster, &|pod| pod.is_ready() && is_wanted(pod))
+}
+
+/// The same, whether or not the Pods are ready.
+fn sites_of_pods(cluster: &Cluster, is_wanted: &dyn Fn(&Pod) -> bool) -> Vec<Site> {
     let mut pods = cluster.all::<Pod>();
     pods.retain(|pod| {
-        let is_up = pod.is_ready() && !pod.metadata.is_terminating();
-        is_up && cluster.is_on(pod.node_name()) && is_wanted(pod)
+        is_wanted(pod) && !pod.metadata.is_terminating() && cluster.is_on(pod.node_name())
     });
 
     let endpoints = cluster.recent_requests().filter_map(|request| request.endpoint);
@@ -144,6 +161,7 @@ pub(super) fn pod_sites(cluster: &Cluster, is_wanted: &dyn Fn(&Pod) -> bool) -> 
         claim: None,
         machine: pod.node().cloned(),
         pod: Some(Arc::clone(pod)),
+        selected: None,
     }));
     for site in &mut sites {
         site.claim = site.find_mount(None);

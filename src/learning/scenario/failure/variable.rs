@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
-use podlab_engine::SortedSet;
+use podlab_engine::{Sort, SortedSet};
 use podlab_kubectl::words::quoted;
 use podlab_machine::image::stand_in;
 use podlab_machine::kernel::Container as RunningContainer;
@@ -32,6 +32,7 @@ pub(super) enum Variable {
     Namespace,
     Workload,
     Replicas,
+    AtLeastTwo,
     AtLeastThree,
     TwoMore,
     Labels,
@@ -39,6 +40,7 @@ pub(super) enum Variable {
     Rollback,
     Pod,
     AnyPod,
+    NewestPod,
     Pods,
     Delay,
     ServiceAccount,
@@ -84,6 +86,7 @@ pub(super) enum Variable {
     Masters,
     Majority,
     Etcdctl,
+    DiskMillis,
 }
 
 impl Variable {
@@ -130,6 +133,7 @@ impl Variable {
             Self::Namespace => json!(site.pod()?.metadata.namespace()),
             Self::Workload => json!(site.workload()?.key().to_string()),
             Self::Replicas => json!(replicas()?),
+            Self::AtLeastTwo => json!(replicas()?.max(2)),
             Self::AtLeastThree => json!(replicas()?.max(3)),
             Self::TwoMore => json!(replicas()? + 2),
             Self::Labels => labels()?,
@@ -138,7 +142,16 @@ impl Variable {
 
             Self::Pod => json!(site.pod()?.metadata.name()),
             Self::AnyPod => json!(any_pod(site.pod()?, labels().ok())),
-            Self::Pods => json!(ready_siblings(cluster, site.pod()?).join(" ")),
+            Self::NewestPod if site.replicas() > Some(1) => {
+                json!(newest_pod(site.pod()?, &labels()?))
+            }
+            Self::NewestPod => Self::AnyPod.value(cluster, site)?,
+            // The command is the same whichever of them the site has.
+            Self::Pods => {
+                let mut names = site.ready_pods(cluster)?;
+                names.stable_sort();
+                json!(names.join(" "))
+            }
             Self::Delay => json!("300ms"),
             Self::ServiceAccount => {
                 json!(site.pod()?.spec.service_account_name.as_deref().unwrap_or("default"))
@@ -185,8 +198,8 @@ impl Variable {
             }
             Self::TwiceTheQuota => doubled(&site.quota(cluster)?["spec"]["hard"]),
             Self::PodsAllowed => site.quota(cluster)?["spec"]["hard"]["pods"].take(),
-            Self::PodsInUse => json!(pods_beside(cluster, site.pod()?).to_string()),
-            Self::OneMorePod => json!((pods_beside(cluster, site.pod()?) + 1).to_string()),
+            Self::PodsInUse => json!(site.pods_in_quota(cluster)?.to_string()),
+            Self::OneMorePod => json!((site.pods_in_quota(cluster)? + 1).to_string()),
 
             Self::Node => json!(site.node()?),
             Self::Zone => json!(site.domain(cluster, Domain::Zone)?.name),
@@ -197,6 +210,7 @@ impl Variable {
             Self::Master => json!(site.master(cluster)?),
             Self::Masters => json!(masters().join(" ")),
             Self::Majority => json!(masters()[..masters().len().div_ceil(2)].join(" ")),
+            Self::DiskMillis => json!(cluster.spec().delays.disk.div_ceil(1_000)),
             Self::Etcdctl => json!(
                 "etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt \
                  --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key"
@@ -223,18 +237,6 @@ pub fn unknown_variables(failure: &Failure) -> SortedSet<String> {
         name.bytes().all(|it| it.is_ascii_alphabetic()) && Variable::named(name).is_none()
     };
     names_in(&json!(failure).to_string()).filter(is_unknown).map(str::to_owned).collect()
-}
-
-/// The names of this Pod and of the other ready ones of its workload.
-pub(super) fn ready_siblings(cluster: &Cluster, pod: &Pod) -> Vec<String> {
-    let (workload, mut names) = (workload_of(pod), vec![pod.metadata.name().to_owned()]);
-    for other in cluster.all::<Pod>() {
-        let is_up = other.is_ready() && !other.metadata.is_terminating();
-        if is_up && other.metadata.name() != names[0] && workload_of(&other) == workload {
-            names.push(other.metadata.name().to_owned());
-        }
-    }
-    names
 }
 
 fn quantity(value: &Value) -> Option<Quantity> {
@@ -271,6 +273,18 @@ fn any_pod(pod: &Pod, labels: Option<Value>) -> String {
         (Some(selector), "default") => format!("$(pod {selector})"),
         (Some(selector), namespace) => format!("$(pod {namespace}/{selector})"),
     }
+}
+
+/// Words that name the Pod of the same workload that was created last, such as a replacement.
+fn newest_pod(pod: &Pod, labels: &Value) -> String {
+    let namespace = match pod.metadata.namespace() {
+        "default" => String::new(),
+        namespace => format!(" -n {namespace}"),
+    };
+    format!(
+        "$(kubectl{namespace} get pods -l {} --sort-by=.metadata.creationTimestamp -o name | tail -1)",
+        selector(labels)
+    )
 }
 
 /// The commands that bring back the present template.
@@ -383,8 +397,4 @@ fn doubled(amounts: &Value) -> Value {
         Some((name.clone(), format!("{}{unit}", number.saturating_mul(2))))
     };
     amounts.as_object().into_iter().flatten().filter_map(twice).collect()
-}
-
-fn pods_beside(cluster: &Cluster, pod: &Pod) -> usize {
-    cluster.count::<Pod>(|it| it.metadata.namespace() == pod.metadata.namespace() && it.is_active())
 }

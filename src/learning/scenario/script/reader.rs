@@ -170,6 +170,7 @@ impl ScriptReader {
             match (name, &arguments[..]) {
                 ("fault", [failure] | [failure, _])
                     if self.failure_names().any(|it| it == *failure) => {}
+                ("fault", [fault_syntax::DISCONNECT | fault_syntax::RECONNECT, _]) => {}
                 ("fault", [typed] | [typed, _])
                     if !fault_syntax::is_meant(typed)
                         && let Some(close) = suggest::closest(typed, self.failure_names()) =>

@@ -1,11 +1,12 @@
 //! The word `fault`, which takes a single fault or a failure of the lab.
 
 use podlab_cluster::workstation::WordCall;
-use podlab_cluster::{Cluster, Input};
+use podlab_cluster::{Cluster, Fault, Input};
+use podlab_engine::SortedSet;
 
 use super::{Refusal, is_of_scenario};
 use crate::failure::{self, Plan, Script, Starter};
-use crate::fault_syntax;
+use crate::fault_syntax::{self, DISCONNECT, RECONNECT};
 use crate::scenario::Scenario;
 
 /// The inputs that carry out a call and reply to it, where there is no lesson: before the learner
@@ -48,7 +49,37 @@ pub(super) fn input_for(
 }
 
 fn single_fault(text: &str, cluster: &Cluster) -> Result<Input, Refusal> {
-    let fault = fault_syntax::parse(text).map_err(Refusal::usage)?;
+    let fault = match text.split_once(' ') {
+        Some((DISCONNECT, machine)) => partition_with(machine, Link::Cut, cluster)?,
+        Some((RECONNECT, machine)) => partition_with(machine, Link::Restored, cluster)?,
+        _ => fault_syntax::parse(text).map_err(Refusal::usage)?,
+    };
     cluster.preview(&fault).map_err(|error| Refusal::new(&error))?;
     Ok(Input::Fault(fault))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Link {
+    Cut,
+    Restored,
+}
+
+/// The fault that changes the link of one machine and leaves the others as they are now. A
+/// `Partition` replaces the previous one, so a script that was written earlier cannot spell it out.
+fn partition_with(machine: &str, link: Link, cluster: &Cluster) -> Result<Fault, Refusal> {
+    // This also rejects an unknown machine that is to be reconnected.
+    let alone = Fault::Partition { nodes: vec![machine.to_owned()] };
+    cluster.preview(&alone).map_err(|error| Refusal::new(&error))?;
+
+    let masters = cluster.control_plane_nodes().iter().map(|master| &*master.name);
+    let machines = masters.chain(cluster.nodes().iter().map(|node| &*node.name));
+    let others = machines.filter(|name| *name != machine && cluster.is_named_in_partition(name));
+    let cut_off = SortedSet::from_iter(others.chain((link == Link::Cut).then_some(machine)));
+
+    // `Heal` would also repair slow and lossy links.
+    Ok(if cut_off.is_empty() && cluster.degraded_links().is_empty() {
+        Fault::Heal
+    } else {
+        Fault::Partition { nodes: cut_off.iter().map(|name| (*name).to_owned()).collect() }
+    })
 }

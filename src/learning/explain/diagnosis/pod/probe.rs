@@ -1,7 +1,7 @@
 //! Whether a probe passes now, later or never, and whether later is soon enough.
 
 use podlab_engine::SimDuration;
-use podlab_kubelet::probe::ProbeKind;
+use podlab_kubelet::probe::{NOT_READY_ANNOTATION, ProbeKind, is_forced_not_ready};
 use podlab_machine::SignalSender;
 use podlab_machine::kernel::Container as Instance;
 use podlab_machine::kernel::bandwidth::{self, Throttling};
@@ -10,10 +10,10 @@ use serde_json::json;
 use super::attempt::{Answer, Check};
 use super::guess::{self, Aspect};
 use super::rehearsal::{Rehearsal, Stage};
-use super::site::{Member, last_probe_warning, latest_warning};
+use super::site::{Member, field_of, last_probe_warning, latest_warning};
 use super::{cpu, dependency, probe_failure, settings};
 use crate::diagnosis::Health;
-use crate::diagnosis::lookup::is_misspelt;
+use crate::diagnosis::lookup::{is_misspelt, kubectl};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -28,6 +28,8 @@ findings! {
             delay: SimDuration,
         },
         "probe-fails" => Fails { probe: String, container: String },
+        "probe-forced" => Forced { container: String, annotation: String },
+        "remove-probe-annotation" => RemoveAnnotation {},
         "slow-starter" => SlowStarter {
             probe: String,
             container: String,
@@ -61,7 +63,25 @@ pub(super) fn of_running(member: Member<'_>, instance: &Instance) -> Option<Verd
     let liveness = Check::of(member, ProbeKind::Liveness);
     let threat = liveness.and_then(|liveness| threat(liveness, instance));
     let readiness = Check::of(member, ProbeKind::Readiness).filter(|_| !member.slot.is_ready);
-    threat.or_else(|| Some(not_passed_yet(readiness?, instance)))
+    threat.or_else(|| {
+        let readiness = readiness?;
+        Some(forced_failure(member).unwrap_or_else(|| not_passed_yet(readiness, instance)))
+    })
+}
+
+/// The failure `not-ready`. A rehearsal would not show it, since the program itself is healthy.
+fn forced_failure(member: Member<'_>) -> Option<Verdict> {
+    let pod = member.site.pod;
+    if !is_forced_not_ready(pod) {
+        return None;
+    }
+
+    let annotation = NOT_READY_ANNOTATION.to_owned();
+    let field = field_of(pod, "/metadata/annotations").child(&annotation);
+    let command = format!("{} {annotation}-", kubectl("annotate", &member.site.key()));
+    let remedy = Remedy::commands(ProbeFinding::RemoveAnnotation {}, command);
+    let finding = ProbeFinding::Forced { container: member.name(), annotation };
+    Some(Verdict::unwell(finding).certain().at_field(field).remedy(remedy))
 }
 
 /// `None` unless a liveness probe is going to fail for long enough to count.
