@@ -40,7 +40,7 @@ spec:
         The hardware ages 360 times as fast as real hardware, so a day's eight failures take four minutes.
 
         - The view Hall shows the floor. After `?`, the arrows choose a rack, `enter` opens it, and `tab` switches between health, load, heat and versions.
-        - `? x` lists the failures, such as `rack-down`. To break a power feed, a PDU, a cooling zone or a switch, type its name there, such as `pdu-3`.
+        - `? x` lists the failures, such as `rack-down`. To break a power feed, a PDU, a cooling zone or a switch, type a command such as `fault EquipmentDown pdu-3`.
         - `dcim` manages power, repairs and kernels. Type it for a list of commands.
         - Nodes carry their place as labels: `kubectl get nodes -l hall/rack=117`.
         - The hall is almost empty. Scale the Deployment `web` to fill it.
@@ -48,7 +48,7 @@ spec:
         這是 Kubernetes 支援的最大叢集：200 個機櫃、5,000 台伺服器，控制平面在另一個房間。硬體老化的速度是實際的 360 倍，一天的八次故障只需要四分鐘。
 
         - 「機房」畫面顯示整層樓。按 `?` 之後，用方向鍵選機櫃，`enter` 打開它，`tab` 切換健康、負載、溫度和版本。
-        - `? x` 列出各種故障，例如 `rack-down`。要讓供電迴路、PDU、冷卻區或交換器故障，就在那裡輸入它的名稱，例如 `pdu-3`。
+        - `? x` 列出各種故障，例如 `rack-down`。要讓供電迴路、PDU、冷卻區或交換器故障，請輸入指令，例如 `fault EquipmentDown pdu-3`。
         - `dcim` 管理電源、維修和核心。直接輸入就會列出指令。
         - 節點的位置寫在標籤裡：`kubectl get nodes -l hall/rack=117`。
         - 機房幾乎是空的。擴充 Deployment `web` 就能填滿它。
@@ -56,7 +56,7 @@ spec:
         这是 Kubernetes 支持的最大集群：200 个机柜、5,000 台服务器，控制平面在另一个房间。硬件老化的速度是实际的 360 倍，一天的八次故障只需要四分钟。
 
         - “机房”视图显示整层楼。按 `?` 之后，用方向键选机柜，`enter` 打开它，`tab` 切换健康、负载、温度和版本。
-        - `? x` 列出各种故障，例如 `rack-down`。要让供电线路、PDU、冷却区或交换机故障，就在那里输入它的名称，例如 `pdu-3`。
+        - `? x` 列出各种故障，例如 `rack-down`。要让供电线路、PDU、冷却区或交换机故障，请输入命令，例如 `fault EquipmentDown pdu-3`。
         - `dcim` 管理电源、维修和内核。直接输入就会列出命令。
         - 节点的位置写在标签里：`kubectl get nodes -l hall/rack=117`。
         - 机房几乎是空的。扩容 Deployment `web` 就能填满它。
