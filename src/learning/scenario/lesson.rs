@@ -197,9 +197,7 @@ impl Lesson {
     /// Whether this is a cluster to play with: one text, no goal and no end.
     #[must_use]
     pub fn is_sandbox(&self) -> bool {
-        let is_free = self.scenario.label("track") == Some("sandbox")
-            || crate::experiment::is_stepless(&self.scenario);
-        is_free && self.steps.len() == 1 && self.goals().next().is_none()
+        self.scenario.is_free_play() && self.steps.len() == 1 && self.goals().next().is_none()
     }
 
     /// Whether the goal of the present step names this Pod.

@@ -54,7 +54,7 @@ mod load_failure;
 pub mod markdown;
 mod mistakes;
 pub mod mutation;
-mod new_nodes;
+pub mod new_nodes;
 pub mod notes;
 mod origins;
 pub mod own_files;

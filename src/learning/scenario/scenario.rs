@@ -283,6 +283,11 @@ impl Scenario {
         self.file.metadata.labels.get(key).map(String::as_str)
     }
 
+    /// Whether it is a sandbox or an experiment.
+    pub(crate) fn is_free_play(&self) -> bool {
+        self.label("track") == Some("sandbox") || crate::experiment::is_stepless(self)
+    }
+
     /// A copy with one more label, which its text does not have.
     pub(super) fn with_label(&self, key: &str, value: &str) -> Self {
         let mut file = ScenarioFile::clone(&self.file);
@@ -352,7 +357,8 @@ impl Scenario {
         };
 
         let mut cluster = Cluster::boot(machines, catalogue, Seed(seed), Recording::On)?;
-        podlab_cluster::spare_nodes::provide(&mut cluster, new_nodes::all(&self.format));
+        let spares = [new_nodes::all(&self.format), new_nodes::spares(self)].concat();
+        podlab_cluster::spare_nodes::provide(&mut cluster, spares);
         podlab_cluster::workstation::offer_downloads(&mut cluster);
         if let Some(host) = self.own_host() {
             cluster.become_task_host(&host.name, Arc::clone(&self.host_names));

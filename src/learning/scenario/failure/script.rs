@@ -13,7 +13,10 @@ use super::spec::{Change, Edit};
 /// The names under which the scripts run. Stored attempts have them, so they must never change.
 const BREAK: &str = "podlab-break";
 const UNDO: &str = "podlab-undo";
+const UNDO_ALL: &str = "podlab-undo-all";
+const RESTORE: &str = "podlab-restore";
 const PROTECT: &str = "podlab-protect";
+const COMMAND: &str = "podlab-command";
 
 /// A script prints these lines between its parts.
 const BEGINS: &str = "podlab: the failure begins\n";
@@ -22,9 +25,24 @@ const CHECKS: &str = "podlab: the check begins\n";
 /// What a script is for. Its arguments say so, which lets the reader of a journal find it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    Break { failure: String, site: Option<String>, repeat: Option<Repeat> },
-    Undo { failure: String, site: Option<String> },
+    Break {
+        failure: String,
+        site: Option<String>,
+        repeat: Option<Repeat>,
+    },
+    Undo {
+        failure: String,
+        site: Option<String>,
+    },
+    /// Repairs this failure on every object that has it.
+    UndoAll {
+        failure: String,
+    },
+    /// Repairs something that no named failure caused.
+    Restore,
     Protect,
+    /// An action that is not a failure, such as scaling a workload.
+    Command,
 }
 
 /// To whom *why* and the grades attribute a script.
@@ -74,7 +92,10 @@ impl Purpose {
                 Some(Self::Break { failure: failure?, site, repeat })
             }
             UNDO => Some(Self::Undo { failure: failure?, site }),
+            UNDO_ALL => Some(Self::UndoAll { failure: failure? }),
+            RESTORE => Some(Self::Restore),
             PROTECT => Some(Self::Protect),
+            COMMAND => Some(Self::Command),
             _ => None,
         }
     }
@@ -92,7 +113,7 @@ impl Purpose {
                 Some(format!("fault {failure} {site}"))
             }
             Self::Break { failure, site: None, .. } => Some(format!("fault {failure}")),
-            Self::Undo { .. } | Self::Protect => None,
+            _ => None,
         }
     }
 
@@ -107,12 +128,40 @@ impl Purpose {
             Self::Undo { failure, site } => {
                 [UNDO.into(), failure].into_iter().chain(site).collect()
             }
+            Self::UndoAll { failure } => vec![UNDO_ALL.into(), failure],
+            Self::Restore => vec![RESTORE.into()],
             Self::Protect => vec![PROTECT.into()],
+            Self::Command => vec![COMMAND.into()],
         }
     }
 }
 
 impl Script {
+    #[must_use]
+    pub fn new(purpose: Purpose, lines: Vec<String>) -> Self {
+        Self { purpose, lines }
+    }
+
+    /// The commands of a script in a journal, without the lines that only mark its parts.
+    #[must_use]
+    pub fn commands_in(script: &ScriptInput) -> Vec<String> {
+        let is_mark = |line: &str| {
+            let printed = line.strip_prefix("echo ");
+            [BEGINS, CHECKS].iter().any(|mark| printed == Some(mark.trim_end()))
+        };
+        let lines = script.text.lines().skip(1);
+        lines.filter(|line| !line.is_empty() && !is_mark(line)).map(str::to_owned).collect()
+    }
+
+    /// What the commands of a script have printed so far.
+    #[must_use]
+    pub fn output(cluster: &Cluster, number: u64) -> Vec<String> {
+        let printed =
+            cluster.workstation().script(number).map_or(&[][..], |script| script.output());
+        let printed = String::from_utf8_lossy(printed).replace(BEGINS, "").replace(CHECKS, "");
+        printed.lines().map(str::to_owned).collect()
+    }
+
     /// Prepares the failure and causes it.
     #[must_use]
     pub fn to_break(plan: &Plan) -> Self {

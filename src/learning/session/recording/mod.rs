@@ -8,12 +8,34 @@ mod shell;
 
 use std::sync::Arc;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::test::check_solution;
 use podlab_scenario::{Run, RunError};
 
 use super::session::Session;
 use actions::Action;
+
+/// A command that was typed at the shell, in a form that a scenario can run.
+pub struct TypedCommand {
+    pub at: SimTime,
+    pub command: String,
+}
+
+/// The typed commands that changed something, and descriptions of those that no line can repeat.
+#[must_use]
+pub fn typed_commands(session: &Session) -> (Vec<TypedCommand>, Vec<String>) {
+    let (mut commands, mut omitted) = (Vec::new(), Vec::new());
+    let mut past = session.clone();
+    for (terminal, typed) in session.shell_commands() {
+        match shell::lines(&mut past, terminal, typed) {
+            Some(lines) => commands.extend(
+                lines.into_iter().map(|command| TypedCommand { at: typed.started_at, command }),
+            ),
+            None => omitted.push(typed.line.to_string()),
+        }
+    }
+    (commands, omitted)
+}
 
 /// Longer than anything Kubernetes waits for by default: Pods leave a dead node after six minutes.
 const WAIT_FOR_GOAL: &str = "wait-goal 10m";
