@@ -35,9 +35,11 @@
 //! | `alone` | measures one workload apart from its neighbours on a node |
 //! | `experiment` | `podlab run`: a [`Programme`] records a whole timeline, and [`variants`] play it again |
 //! | `follower` | the app: it watches the learner's cluster, where any command may begin a failure |
+//! | `steps` `monitor` [`timers`] | the dashboard: what the user did, one recording of the whole session, and the countdowns |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
 //! | [`production`] | `podlab break --all`: four everyday failures on each workload |
 //! | [`variant`] | makes a scenario of an application as it is now |
+//! | [`saved_steps`] | makes an experiment of the user's steps |
 //!
 //! `account/tests.rs` has the rules as tables. The tests that need a cluster are in `tests/it/lab`,
 //! whose `judge` checks generated experiments against kubectl.
@@ -48,10 +50,14 @@ pub mod board;
 mod comparison;
 mod experiment;
 mod follower;
+mod monitor;
 pub mod production;
 mod recorder;
 pub mod recording;
 mod rehearsal;
+pub mod saved_steps;
+mod steps;
+pub mod timers;
 pub mod variant;
 mod verdict;
 mod watch;
@@ -63,8 +69,10 @@ pub use account::{
 pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range, Series};
 pub use experiment::{CommandRun, Item, LiveProgramme, Programme, suggestions, variants};
 pub use follower::{Difference, Follower, Repairs, RunRow, RunTable, Runs, Trouble};
+pub use monitor::Monitor;
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};
 pub use rehearsal::{LabError, Rehearsal};
+pub use steps::{Step, StepKind};
 pub use verdict::{Figure, Verdict};
 pub use watch::Watch;

@@ -15,8 +15,9 @@ use podlab_scenario::failure::{self, Plan, Target};
 use crate::rehearsal::LabError;
 
 /// What an experiment takes over from the scenario in which it was tried.
-const SURROUNDINGS: [&str; 6] = ["cluster", "workloads", "settle", "images", "behaviours", "load"];
-const OF_PLACEHOLDERS: &str = "\
+pub(crate) const SURROUNDINGS: [&str; 6] =
+    ["cluster", "workloads", "settle", "images", "behaviours", "load"];
+pub(crate) const OF_PLACEHOLDERS: &str = "\
 # The values of Secrets have been replaced by placeholders. If a program needs a real one, remove
 # that Secret here, and name your own file for it in `spec.manifests`.
 ";
@@ -101,7 +102,7 @@ pub fn target_to_repeat(plan: &Plan) -> Option<String> {
     })
 }
 
-fn file_of(scenario: &Scenario) -> Result<Value, LabError> {
+pub(crate) fn file_of(scenario: &Scenario) -> Result<Value, LabError> {
     let documents = yaml::read(&scenario.source, &scenario.text);
     let documents = documents.map_err(|error| LabError::Refused(error.to_string()))?;
     let own = documents.into_iter().map(|it| it.value).find(|it| it["kind"] == "Scenario");

@@ -131,7 +131,7 @@ impl Series {
     }
 
     /// Handles about this many steps of the simulation.
-    pub(super) fn advance(&mut self, steps: u64) {
+    pub fn advance(&mut self, steps: u64) {
         self.result = match self.work(steps) {
             Ok(()) if !self.has_enough() => return,
             result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),

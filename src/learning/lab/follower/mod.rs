@@ -148,6 +148,15 @@ impl Follower {
         }
     }
 
+    /// The script that repairs a failure on every object that has it, the latest first.
+    #[must_use]
+    pub fn to_repair_all(&self, failure: &str, cluster: &Cluster) -> Script {
+        let plans = self.repairs().broken().iter().rev().filter(|it| it.failure.name == failure);
+        let mut commands = Vec::from_iter(plans.flat_map(|it| self.repair_commands(it, cluster)));
+        commands.dedup();
+        Script::new(Purpose::UndoAll { failure: failure.to_owned() }, commands)
+    }
+
     /// While an account is open: how much time may pass until the next call of [`Self::follow`].
     #[must_use]
     pub fn interval(&self) -> Option<SimDuration> {
@@ -196,6 +205,11 @@ impl Follower {
         if let Some(Trouble { comparison: Some(comparison), .. }) = &mut self.state.trouble {
             comparison.advance(steps);
         }
+    }
+
+    /// The comparison of the latest failure, for a face that runs it in the background.
+    pub fn comparison_mut(&mut self) -> Option<&mut Comparison> {
+        self.state.trouble.as_mut()?.comparison.as_mut()
     }
 
     #[must_use]
@@ -258,6 +272,7 @@ impl Follower {
                     repeat.as_ref(),
                     script.number,
                 ),
+                Some(Purpose::Command) => continue,
                 Some(repair) => self.note_repair(&repair, entry.at, script.number),
                 None => continue,
             }

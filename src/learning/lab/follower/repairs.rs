@@ -63,6 +63,11 @@ impl Repairs {
     /// A later failure of the same object is undone too, and first. Its own repair would bring
     /// back the earlier failure.
     pub(super) fn undone_by(&self, repair: &Purpose) -> Vec<Arc<Plan>> {
+        if let Purpose::UndoAll { failure } = repair {
+            let firsts = self.broken.iter().filter(|plan| plan.failure.name == *failure);
+            return firsts.flat_map(|plan| self.undone_by(&Purpose::to_undo(plan))).collect();
+        }
+
         let mut since =
             self.broken.iter().skip_while(|it| Purpose::to_undo(it) != *repair).peekable();
         let Some(first) = since.peek().copied() else { return Vec::new() };

@@ -29,9 +29,9 @@ pub(super) struct Machines {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Toleration {
+pub(crate) struct Toleration {
     pub(super) seconds: i64,
-    pub(super) until: SimTime,
+    pub(crate) until: SimTime,
 }
 
 impl Machines {
@@ -138,15 +138,7 @@ impl Machines {
 
     /// For how long a Pod tolerates the taints of its node; `None` if no taint will evict it.
     pub(super) fn toleration_of(&self, pod: &Pod) -> Option<Toleration> {
-        let taints = self.nodes.get(pod.node_name())?.taints().iter();
-        let tolerated = taints.filter(|taint| taint.effect == "NoExecute").filter_map(|taint| {
-            let own = pod.spec.tolerations.iter().flatten().find(|it| tolerates(it, taint))?;
-            let seconds = own.toleration_seconds?.max(0);
-            let until = sim_time(taint.time_added.as_ref()?.0)
-                + SimDuration::from_secs(seconds.unsigned_abs());
-            Some(Toleration { seconds, until })
-        });
-        tolerated.min_by_key(|it| it.until)
+        toleration_of(self.nodes.get(pod.node_name())?, pod)
     }
 
     /// For the nodes that are silent, and still Ready in the API.
@@ -162,6 +154,18 @@ impl Machines {
         });
         waits.collect()
     }
+}
+
+pub(crate) fn toleration_of(node: &Node, pod: &Pod) -> Option<Toleration> {
+    let taints = node.taints().iter();
+    let tolerated = taints.filter(|taint| taint.effect == "NoExecute").filter_map(|taint| {
+        let own = pod.spec.tolerations.iter().flatten().find(|it| tolerates(it, taint))?;
+        let seconds = own.toleration_seconds?.max(0);
+        let until =
+            sim_time(taint.time_added.as_ref()?.0) + SimDuration::from_secs(seconds.unsigned_abs());
+        Some(Toleration { seconds, until })
+    });
+    tolerated.min_by_key(|it| it.until)
 }
 
 fn lane_of(name: &str, recording: &mut Recording) -> LaneId {

@@ -27,6 +27,7 @@ use podlab_model::{Kind, ObjectKey};
 pub(crate) use causes::{Action, actions};
 pub use findings::is_troubled;
 pub(crate) use findings::{Finding, Findings, first_trouble, trouble_in};
+pub(crate) use machines::toleration_of;
 pub(crate) use workloads::{LASTING_KINDS, is_rolled_out};
 
 use crate::recording::{Fact, Recording, Subject};

@@ -15,7 +15,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::{Kind, ObjectKey};
 
 pub use fact::{Fact, TEXTS, Tone};
-pub(crate) use quotation::{quotation, shortened};
+pub(crate) use quotation::{in_one_line, quotation, shortened};
 pub use secrets::Secrets;
 pub use state::{Ailment, Loss, Machine, Phase, PodState, Replicas, State};
 pub use telling::{Repeats, Told, Who, tell};
