@@ -239,6 +239,7 @@ pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
 
     computer::save_in(app, Box::new(CurrentFolder));
     keyboard::give_to_shell(app);
+    podlab_app::background::use_threads(crate::lab::threads::spawn);
     progress_line::watch()?;
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;

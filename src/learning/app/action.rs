@@ -159,6 +159,7 @@ pub enum Action {
     /// Add the selected seat to those that orders go to.
     Mark,
     Class(ClassCommand),
+    Dashboard(crate::dashboard::Command),
     /// Save the edited text.
     Save,
     Complete,
@@ -243,6 +244,10 @@ pub enum View {
     Dns,
     /// The path of one request through the network.
     Route,
+    /// The tabs of the dashboard. They have no number and no word.
+    Timeline,
+    Prevent,
+    More,
 }
 
 impl View {
@@ -290,6 +295,9 @@ impl View {
             Self::Services => "view-services",
             Self::Dns => "view-dns",
             Self::Route => "view-route",
+            Self::Timeline => "dashboard-tab-timeline",
+            Self::Prevent => "dashboard-tab-prevent",
+            Self::More => "dashboard-tab-more",
         }
     }
 
@@ -317,6 +325,7 @@ impl View {
             Self::Services => "wiring",
             Self::Dns => "dns",
             Self::Route => "route",
+            Self::Timeline | Self::Prevent | Self::More => "",
         }
     }
 

@@ -25,10 +25,12 @@
 //! exported gets new methods in a trait that is not, such as [`locale::LocaleExt`].
 
 pub mod action;
+pub mod background;
 pub mod catch_up;
 pub mod class;
 pub mod compat;
 pub mod context;
+pub mod dashboard;
 pub mod guidance;
 pub mod handout;
 pub mod host_services;

@@ -12,9 +12,18 @@ use podlab_scenario::{Language, LanguageTag, Text};
 
 use crate::why::slip_note;
 
-const ENGLISH: &str = include_str!("../../../assets/locales/en.ftl");
-const TRADITIONAL_CHINESE: &str = include_str!("../../../assets/locales/zh-Hant.ftl");
-const SIMPLIFIED_CHINESE: &str = include_str!("../../../assets/locales/zh-Hans.ftl");
+const ENGLISH: &str = concat!(
+    include_str!("../../../assets/locales/en.ftl"),
+    include_str!("../../../assets/locales/dashboard/en.ftl"),
+);
+const TRADITIONAL_CHINESE: &str = concat!(
+    include_str!("../../../assets/locales/zh-Hant.ftl"),
+    include_str!("../../../assets/locales/dashboard/zh-Hant.ftl"),
+);
+const SIMPLIFIED_CHINESE: &str = concat!(
+    include_str!("../../../assets/locales/zh-Hans.ftl"),
+    include_str!("../../../assets/locales/dashboard/zh-Hans.ftl"),
+);
 
 type Bundle = FluentBundle<FluentResource>;
 /// Each is parsed once, when it is first needed.

@@ -9,6 +9,12 @@ pub enum ScreenName {
     Roster,
     Lesson,
     Tasks,
+    /// In `dashboard`, as are the next four.
+    Dashboard,
+    Timeline,
+    Prevent,
+    Views,
+    Inspector,
     Topology,
     Hall,
     Rack,
@@ -57,11 +63,16 @@ pub enum ScreenName {
 }
 
 impl ScreenName {
-    pub const ALL: [Self; 46] = [
+    pub const ALL: [Self; 51] = [
         Self::Home,
         Self::Roster,
         Self::Lesson,
         Self::Tasks,
+        Self::Dashboard,
+        Self::Timeline,
+        Self::Prevent,
+        Self::Views,
+        Self::Inspector,
         Self::Topology,
         Self::Hall,
         Self::Rack,
@@ -110,6 +121,12 @@ impl ScreenName {
     #[must_use]
     pub fn replaces_story(self) -> bool {
         matches!(self, Self::Why | Self::Reference | Self::Failures | Self::Account)
+    }
+
+    /// Whether it is a tab of the dashboard on which its keys act at once.
+    #[must_use]
+    pub fn is_dashboard_tab(self) -> bool {
+        matches!(self, Self::Dashboard | Self::Timeline | Self::Prevent | Self::Views)
     }
 
     /// Whether it is a box with a list, from which one entry is chosen.

@@ -13,6 +13,11 @@ pub enum Tab {
     Cluster,
     Requests,
     Messages,
+    /// These four are the dashboard's.
+    Timeline,
+    Prevent,
+    Events,
+    More,
 }
 
 impl Tab {
@@ -24,6 +29,10 @@ impl Tab {
             Self::Cluster => "view-topology",
             Self::Requests => "view-load",
             Self::Messages => "view-trace",
+            Self::Timeline => "dashboard-tab-timeline",
+            Self::Prevent => "dashboard-tab-prevent",
+            Self::Events => "dashboard-tab-events",
+            Self::More => "dashboard-tab-more",
         }
     }
 }

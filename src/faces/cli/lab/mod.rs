@@ -8,7 +8,7 @@ mod page;
 mod report_path;
 mod survival;
 mod table;
-mod threads;
+pub(crate) mod threads;
 
 use std::io::Write;
 use std::path::PathBuf;

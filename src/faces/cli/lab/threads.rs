@@ -24,3 +24,8 @@ pub(super) fn for_each<T: Send>(
         Ok(())
     })
 }
+
+/// Runs the comparisons of the dashboard beside the event loop.
+pub(crate) fn spawn(work: Box<dyn FnOnce() + Send>) -> io::Result<()> {
+    thread::Builder::new().stack_size(STACK_BYTES).spawn(work).map(drop)
+}

@@ -24,6 +24,9 @@ pub(super) fn perform(ui: &mut Ui, hit: &HitArea) {
         Target::Outside => ui.dispatch(&Action::Back),
         Target::AppButton(action) => ui.dispatch_to_app(action),
         Target::Time | Target::Border(_) => {}
+        Target::Pane if hit.screen == Some(LESSON_DEPTH) && super::dashboard::is_shown(ui) => {
+            super::dashboard::focus_cluster(ui);
+        }
         Target::Pane if hit.half.is_none() => {}
 
         Target::Tab(_) | Target::Home | Target::Key(_) | Target::ForStory(_)
@@ -95,6 +98,8 @@ pub(super) fn wheel(ui: &mut Ui, pane: Option<&HitArea>, direction: Action) {
             | ScreenName::Reference
             | ScreenName::Text
             | ScreenName::Tasks
+            | ScreenName::Dashboard
+            | ScreenName::Inspector
     );
     ui.offer_at(depth, if is_text { &direction } else { direction.wheel_as_arrow() });
 }
@@ -141,6 +146,9 @@ fn give(ui: &mut Ui, hit: &HitArea, actions: &[Action]) {
     }
 
     if depth < front {
+        if super::dashboard::is_shown(ui) {
+            super::dashboard::focus_cluster(ui);
+        }
         ui.stack.remove(ScreenName::Prompt);
         let later = ui.stack.screens().iter().skip(depth + 1).map(|screen| screen.name());
         let context = ui.context(ScreenName::Lesson);

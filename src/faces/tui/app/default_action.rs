@@ -3,6 +3,7 @@
 use podlab_app::action::{Action, ClassCommand, TimeCommand, View};
 use podlab_app::guidance::ending;
 use podlab_app::guidance::shortcut::Travel;
+use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_scenario::draw::card::CardDraw;
 
@@ -22,6 +23,7 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
         Action::Undo => UiCommand::Travel(Travel::Undo(None)),
         Action::Redo => UiCommand::Travel(Travel::Redo),
         Action::Quit => quit(ui),
+        Action::Dashboard(command) => UiCommand::Dashboard(command.clone()),
         Action::Back => back(ui)?,
         Action::View(view) => UiCommand::View(*view),
         Action::Termination => UiCommand::View(View::Termination),
@@ -69,8 +71,16 @@ fn back(ui: &Ui) -> Option<UiCommand> {
 
     Some(if ui.stack.is_over_view() && !super::lab::is_at_programme(ui) {
         UiCommand::Close
+    } else if session.is_in_the_past() && super::dashboard::is_shown(ui) {
+        // From another tab, esc first leads to the cluster as it was at the viewed instant.
+        match ui.stack.view() {
+            View::Lesson => UiCommand::Lab(LabCommand::ReturnToPresent),
+            _ => UiCommand::View(View::Lesson),
+        }
     } else if session.is_in_the_past() {
         UiCommand::Time(TimeCommand::ReturnToPresent)
+    } else if ui.stack.view() == View::Lesson && super::dashboard::is_shown(ui) {
+        UiCommand::Handled
     } else if ui.stack.view() == View::Lesson {
         UiCommand::ShowMessage(ui.locale.text("said-leave"))
     } else {
@@ -87,6 +97,11 @@ fn quit(ui: &Ui) -> UiCommand {
         return UiCommand::Close;
     }
 
+    leave(ui)
+}
+
+/// Goes home, and asks first if that would lose something.
+pub(super) fn leave(ui: &Ui) -> UiCommand {
     match loss_on_leaving(ui) {
         Some(question) => confirm(ui, question, UiCommand::Leave),
         None => UiCommand::Leave,

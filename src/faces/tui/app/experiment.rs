@@ -127,7 +127,8 @@ pub(super) fn settle(ui: &mut Ui) {
 }
 
 fn show_chart(ui: &mut Ui) {
-    if ui.preferences.keyboard == Keyboard::Shell && !ui.is_plain {
+    if ui.preferences.keyboard == Keyboard::Shell && !ui.is_plain && !super::dashboard::is_shown(ui)
+    {
         ui.show(View::Load);
         shell::open(ui);
     }

@@ -10,6 +10,7 @@ use podlab_app::class::{Role, blackboard};
 use podlab_app::guidance::keys;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
+use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 
@@ -251,6 +252,12 @@ fn draw_shell(
     }
 
     let idle = ScreenContext { body: area, is_front: false, ..*context };
+    let is_running = ui.active.as_ref().and_then(|it| it.terminal()?.running()).is_some();
+    if super::dashboard::is_shown(ui) && !is_running {
+        crate::screen::dashboard::echo::paint(&idle, area, buffer);
+        hits.add(area, Target::Key(Action::Prompt));
+        return None;
+    }
     Prompt::new("").paint(&idle, area, buffer, &mut HitAreas::default());
     hits.add(area, Target::Key(Action::Prompt));
     if panes::keeps_keyboard(context, context.front) {
@@ -271,7 +278,15 @@ fn draw_footer(
     // A message shares the footer with help and quit. If it is too long for that, it lies above.
     let columns = layout.footer.width.saturating_sub(footer::columns_min(context));
     let is_short = matches!(&rows[..], [row] if text::width(row) < usize::from(columns));
-    let place = if is_short { layout.footer } else { layout.message(rows.len()) };
+    let place = match rows.len() as u16 {
+        _ if is_short => layout.footer,
+        // The result of the dashboard stays in sight.
+        count if super::dashboard::is_shown(ui) && context.front != ScreenName::Prompt => {
+            let height = count.min(layout.middle().height);
+            Rect { y: layout.footer.y - height, height, ..layout.footer }
+        }
+        _ => layout.message(rows.len()),
+    };
     let message = ui.notifier.shown().map(|shown| (place, shown.meaning));
 
     if message.is_none_or(|(area, _)| area != layout.footer) {

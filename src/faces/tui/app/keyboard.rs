@@ -20,7 +20,9 @@ use super::literal_keys::{self, LiteralKeys};
 use super::long_output::give_room_back;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{App, default_action, lab, reference, resize, session_command, shell, views};
+use super::{
+    App, dashboard, default_action, lab, reference, resize, session_command, shell, views,
+};
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{command, panes};
 
@@ -38,6 +40,7 @@ pub(crate) fn give_to_script(ui: &mut Ui) {
     if ui.preferences.keyboard != Keyboard::Script {
         ui.set_keyboard(Keyboard::Script);
         ui.stack.remove(ScreenName::Prompt);
+        dashboard::settle(ui);
     }
 }
 
@@ -59,7 +62,7 @@ pub(super) fn on_key(ui: &mut Ui, key: &KeyEvent, had_message: bool) {
     // A paused session may have arrived since the last key: a replayed attempt, or a seat's.
     settle(ui);
     held_hint::follow(ui, key);
-    if literal_keys::take_key(ui, key) {
+    if dashboard::take_key(ui, key) || literal_keys::take_key(ui, key) {
         return;
     }
 
@@ -178,7 +181,7 @@ fn go_back(ui: &mut Ui, had_message: bool) {
     let is_over_view = ui.stack.is_over_view() && !lab::is_at_programme(ui);
     if is_over_view || is_in_the_past || ui.stack.view() != View::Lesson {
         ui.dispatch(&Action::Back);
-    } else {
+    } else if !dashboard::is_shown(ui) {
         shell::open(ui);
         if was_at_prompt && !had_message {
             ui.notifier.show(ui.locale.text("said-keys"), Meaning::Accent);
@@ -258,6 +261,23 @@ pub(super) fn await_echo(ui: &mut Ui) {
 
 /// Does what a key of the sheet does, whether that is open or not.
 pub(super) fn press(ui: &mut Ui, action: &Action) {
+    // The dashboard has no key sheet, since its own keys are in sight.
+    if dashboard::is_shown(ui) {
+        ui.keys.has_chosen = true;
+        match action {
+            Action::LeaveShell => {
+                dashboard::focus_cluster(ui);
+                return ui.dispatch_to_app(&Action::Help);
+            }
+            Action::Back
+                if ui.stack.front().name() == ScreenName::Prompt && !reference::is_open(ui) =>
+            {
+                return dashboard::focus_cluster(ui);
+            }
+            _ => {}
+        }
+    }
+
     let is_scripted = ui.preferences.keyboard == Keyboard::Script;
     let was_open = ui.preferences.keyboard == Keyboard::Sheet;
     if !is_scripted {
@@ -325,7 +345,9 @@ fn enter(ui: &mut Ui) -> bool {
 
     let line = suggestion::line_for_app(&ui.context(ScreenName::Prompt));
     match line.as_deref().map(str::trim) {
+        Some("") if dashboard::is_shown(ui) && !reference::is_open(ui) => false,
         Some("") => go_on(ui),
+        Some(line) if dashboard::take_line(ui, line) => true,
         Some(line) if let Ok(number @ 1..) = line.parse::<usize>() => {
             let is_taken = ui.offer_at(ui.stack.story_depth(), &Action::Answer(number - 1));
             if is_taken {
@@ -378,7 +400,10 @@ fn search_failures(ui: &mut Ui) -> bool {
     shell::clear_line(ui);
     press(ui, &Action::Fault);
     // An exam refuses the list.
-    if matches!(ui.stack.front().name(), ScreenName::Failures | ScreenName::Fault) {
+    if matches!(
+        ui.stack.front().name(),
+        ScreenName::Failures | ScreenName::Fault | ScreenName::SearchMenu
+    ) {
         ui.dispatch(&Action::Paste(search.to_owned()));
     }
     true
@@ -474,7 +499,7 @@ fn show_first_view(ui: &mut Ui, step: usize) {
     let tabs = views::header(ui).tabs;
 
     let tab = match view_of(step) {
-        _ if session.lesson().assessment().is_some() => return,
+        _ if session.lesson().assessment().is_some() || dashboard::is_shown(ui) => return,
         _ if tabs[0] == Tab::Story => Tab::Story,
         Some(FirstView::Cluster) => Tab::Cluster,
         Some(FirstView::Requests) => Tab::Requests,

@@ -18,7 +18,7 @@ use podlab_session::{Input, Session, written_files};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{default_action, experiment, shell};
+use super::{dashboard, default_action, experiment, shell};
 use crate::screen::lab::{AccountScreen, FailureList};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
@@ -27,6 +27,15 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
     let can_change_masters = account::can_change_masters(&ui.context(ScreenName::Account));
     let Some(active) = &mut ui.active else { return };
     let chosen = active.view().lab.chosen_protection();
+    let changes_cluster = matches!(
+        command,
+        LabCommand::Break(_)
+            | LabCommand::Repair(_)
+            | LabCommand::Run(_)
+            | LabCommand::AddNode(_)
+            | LabCommand::ApplyProtection
+            | LabCommand::RunAgain
+    );
 
     match command {
         LabCommand::Save(what) => {
@@ -58,7 +67,14 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
             }
         }
     }
-    show_account(ui);
+
+    if !dashboard::is_shown(ui) {
+        show_account(ui);
+    } else if changes_cluster
+        && (ui.stack.view() != View::Lesson || ui.stack.has_screen_over_view())
+    {
+        ui.show(View::Lesson);
+    }
 }
 
 fn change_masters(ui: &mut Ui, masters: u32) {
@@ -104,10 +120,13 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
         active.session.cluster().workstation().read_file(&format!("{HOME}/{name}")).is_none()
             && !computer.destination.has(name)
     };
-    let name = what
-        .names(active)
-        .and_then(|mut all| all.find(is_free))
-        .ok_or_else(|| locale.text("lab-nothing-yet"))?;
+    let name = what.names(active).and_then(|mut all| all.find(is_free)).ok_or_else(|| {
+        locale.text(if what == Saved::Steps {
+            "dashboard-nothing-to-save"
+        } else {
+            "lab-nothing-yet"
+        })
+    })?;
     let text = what
         .text(active, &name, locale)
         .map_err(|error| error.to_string())?
@@ -121,7 +140,9 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
         active.session.submit(Input::WriteFile { name: name.clone(), bytes: text.into_bytes() });
     }
     let folder = folder.unwrap_or_else(|| locale.text("save-simulated-home"));
-    let id = if is_of_failure {
+    let id = if what == Saved::Steps {
+        "dashboard-saved"
+    } else if is_of_failure {
         "lab-saved"
     } else if what == Saved::Experiment && active.view().lab.draft.mistake.is_some() {
         "draft-saved-with-mistake"
@@ -175,6 +196,7 @@ pub(super) fn greet(ui: &mut Ui) {
     let has_result =
         ui.active.as_ref().is_some_and(|it| it.view().lab.follower.trouble().is_some());
     if is_lab
+        && !dashboard::is_shown(ui)
         && !has_result
         && ui.loading.is_none()
         && ui.class.is_none()
@@ -202,13 +224,23 @@ fn shown(ui: &Ui) -> Option<Shown> {
 }
 
 fn show_account(ui: &mut Ui) {
-    if shown(ui) != Some(Shown::Account) {
+    if shown(ui) != Some(Shown::Account) && !dashboard::is_shown(ui) {
         ui.stack.return_to_story();
         ui.stack.push(Box::new(AccountScreen::default()));
     }
 }
 
 pub(super) fn settle(ui: &mut Ui) {
+    // The dashboard shows every result in place.
+    if dashboard::is_shown(ui) {
+        return ui.in_session(|active| {
+            active.with_lab(|lab, session| {
+                lab.follow(session);
+                lab.shown = None;
+            });
+        });
+    }
+
     let context = ui.context_in(ui.area, ui.stack.front().name());
     let is_busy = context.is_in_program()
         || context.front != ScreenName::Prompt && panes::keeps_keyboard(&context, context.front);

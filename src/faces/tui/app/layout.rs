@@ -3,13 +3,14 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::dashboard;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::target::Body;
-use podlab_terminal::Terminal;
+use podlab_terminal::{ShellState, Terminal};
 
 use super::screen_stack::ScreenStack;
 use crate::cells;
@@ -30,6 +31,11 @@ const UNUSED_SHELL_ROWS: u16 = 3;
 const SHORTENED_BODY_ROWS_MIN: u16 = 8;
 /// The task of an exam takes its rows from an editor below it, down to this many. The rest scrolls.
 const EDITOR_ROWS_MIN: u16 = 9;
+
+/// Below the dashboard, the shell has two rows at 24 and three at 36.
+const DASHBOARD_ROWS_PER_SHELL_ROW: u16 = 12;
+/// While a command runs there, the shell also takes the rows of the chart.
+const RUNNING_ROWS: u16 = 5;
 
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Layout {
@@ -70,6 +76,9 @@ impl Layout {
         let is_pane = |cover| !matches!(cover, Cover::Box { .. } | Cover::Line);
         let mut screens = stack.screens().iter().map(Box::as_ref);
         let top = screens.rfind(|screen| is_pane(screen.cover(context))).unwrap_or(stack.front());
+        if dashboard::is_shown(active) {
+            return Self::of_dashboard(context, top.name() == ScreenName::Prompt, borrowed);
+        }
         if top.name() == ScreenName::Prompt {
             let layout = Self::around_terminal(context, active.terminal()).lending(borrowed);
             return Self { has_line_in_shell: true, ..layout };
@@ -84,6 +93,25 @@ impl Layout {
         }
     }
 
+    /// The dashboard never moves. Output that needs more rows lies over its result.
+    fn of_dashboard(context: &ScreenContext<'_>, has_shell_focus: bool, borrowed: u16) -> Self {
+        if !has_shell_focus {
+            return Self::usual(context);
+        }
+
+        let terminal = context.active.and_then(ActiveSession::terminal);
+        let layout = Self { has_line_in_shell: true, ..Self::around_terminal(context, terminal) };
+        let is_running = terminal.is_some_and(|it| {
+            it.running().is_some() || it.shell_state() == ShellState::Continuation
+        });
+        let rows =
+            if is_running { borrowed.max(layout.shell.height + RUNNING_ROWS) } else { borrowed };
+        if !outgrows(rows, layout.shell) {
+            return layout;
+        }
+        Self { shell: split_below(layout.middle(), rows).1, kept: Body::Shortened, ..layout }
+    }
+
     /// The layout while the shell has the keyboard and shows this terminal.
     pub(super) fn around_terminal(
         context: &ScreenContext<'_>,
@@ -92,7 +120,11 @@ impl Layout {
         let usual = Self::usual(context);
         let tall = usual.tall();
 
-        match prompt::cover(context, terminal) {
+        let cover = match prompt::cover(context, terminal) {
+            Cover::Beside if context.active.is_some_and(dashboard::is_shown) => Cover::Whole,
+            cover => cover,
+        };
+        match cover {
             Cover::Whole => {
                 Self { body: Rect { height: 0, ..tall.body }, shell: tall.body, ..tall }
             }
@@ -114,6 +146,24 @@ impl Layout {
         let area = context.body;
         let (header, rest) = split_below(area, area.height.saturating_sub(1));
         let (rest, footer) = split_below(rest, 1);
+        if context.active.is_some_and(dashboard::is_shown) {
+            let preferences = context.preferences();
+            let rows = match preferences.has_chosen_shell_rows() {
+                true => preferences.shell_rows(area.height),
+                false => (area.height / DASHBOARD_ROWS_PER_SHELL_ROW).clamp(2, 4),
+            };
+            let (body, shell) =
+                split_below(rest, rows.min(rest.height.saturating_sub(BODY_ROWS_MIN)));
+            return Self {
+                header,
+                body,
+                task: Rect { height: 0, ..shell },
+                shell,
+                footer,
+                ..Self::default()
+            };
+        }
+
         let lab = panes::shown_lab(context);
         let has_task =
             lab.is_none() || context.session().is_some_and(|it| !it.lesson().is_sandbox());
@@ -196,7 +246,7 @@ impl Layout {
             (_, Cover::Line) => split_below(body, 1).1,
             (_, Cover::Bottom(rows)) => split_below(body, rows).1,
             (ScreenName::Lesson | ScreenName::Tasks, _) => body,
-            _ if context.active.is_none() => body,
+            _ if context.active.is_none_or(dashboard::is_shown) => body,
             (ScreenName::Reference, _) if panes::has_reference_beside_task(context) => {
                 halves().side.unwrap_or_else(|| below_task(context, body))
             }

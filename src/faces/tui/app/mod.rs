@@ -13,6 +13,7 @@
 //! | `default_action` | what a key does if the screen in front has no use for it |
 //! | `mouse` `selection` `click` | presses and drags; selected text; what a click does |
 //! | `session_command` | interrupts, faults and changes of time |
+//! | `dashboard` | the keys and the commands of the dashboard |
 //! | `lab` | opens the list of failures and the account |
 //! | `experiment` | edits an experiment, runs it again, and shows its end |
 //! | `host` | what the caller has to do for the API server and the user's shell |
@@ -42,6 +43,7 @@ mod click;
 pub mod clipboard;
 pub mod computer;
 pub mod course;
+pub(crate) mod dashboard;
 mod default_action;
 pub mod demonstration;
 mod early_command;
@@ -255,6 +257,7 @@ impl App {
         self.sync_class(wall_micros);
         self.ui.let_screen_work();
         lab::work(&mut self.ui);
+        dashboard::work(&mut self.ui);
         self.mouse.tick(wall_micros);
         literal_keys::tick(&mut self.ui, wall_micros);
         held_hint::tick(&mut self.ui, wall_micros);
@@ -367,6 +370,7 @@ impl App {
             || self.ui.class.is_some()
             || self.ui.screen_with_work().is_some()
             || lab::has_work(&self.ui)
+            || dashboard::has_work(&self.ui)
             || self.ui.computer.needs_ticks()
             || self.ui.keys.literal.needs_ticks()
             || self.ui.keys.held_hint.is_some()

@@ -3,9 +3,10 @@
 
 use podlab_app::action::View;
 use podlab_app::class::ClassLink;
+use podlab_app::dashboard;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::lesson_list::LessonList;
-use podlab_session::Session;
 
 use crate::screen::{self, Screen};
 
@@ -128,22 +129,22 @@ impl ScreenStack {
     }
 
     /// Closes everything but home, and shows the lesson of a session.
-    pub(super) fn begin(&mut self, session: &Session) {
+    pub(super) fn begin(&mut self, active: &ActiveSession) {
         self.truncate(LESSON_DEPTH);
-        self.push(screen_of(View::Lesson, session));
+        self.push(screen_of(View::Lesson, active));
     }
 
     /// Closes everything over the lesson but an account that is to be kept, and shows a view.
-    pub(super) fn show(&mut self, view: View, session: &Session, keeps_account: bool) {
+    pub(super) fn show(&mut self, view: View, active: &ActiveSession, keeps_account: bool) {
         if self.screens.len() <= LESSON_DEPTH {
-            self.begin(session);
+            self.begin(active);
         }
         if !keeps_account {
             self.remove(ScreenName::Account);
         }
         match view {
             View::Lesson => self.close_all_but_account(),
-            _ => self.show_as(view, screen_of(view, session)),
+            _ => self.show_as(view, screen_of(view, active)),
         }
     }
 
@@ -170,11 +171,18 @@ pub(super) fn home(lesson_list: &LessonList, class: Option<&ClassLink>) -> Box<d
     }
 }
 
-fn screen_of(view: View, session: &Session) -> Box<dyn Screen> {
+fn screen_of(view: View, active: &ActiveSession) -> Box<dyn Screen> {
+    let session = &active.session;
     let has_hall = session.cluster().hall().is_some();
     let is_assessment = session.lesson().assessment().is_some();
 
     match view {
+        View::Lesson if dashboard::is_shown(active) => {
+            Box::new(screen::dashboard::DashboardScreen::default())
+        }
+        View::Timeline => Box::new(screen::dashboard::TimelineScreen::default()),
+        View::Prevent => Box::new(screen::dashboard::PreventScreen::default()),
+        View::More => Box::new(screen::dashboard::ViewsScreen::default()),
         View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
         View::Lesson => Box::new(screen::lesson::LessonScreen::default()),
         View::Topology if has_hall => Box::new(screen::hall::HallScreen::default()),

@@ -281,6 +281,14 @@ impl Ui {
         match command {
             _ if super::exam_start::intercepts(self, &command) => {}
             UiCommand::Handled => {}
+            // The dashboard has one list of all that can be done.
+            UiCommand::Open(screen)
+                if screen.name() == ScreenName::Failures && super::dashboard::is_shown(self) =>
+            {
+                super::dashboard::execute(self, podlab_app::dashboard::Command::Search);
+            }
+            UiCommand::Dashboard(command) => super::dashboard::execute(self, command),
+            UiCommand::Action(action) => self.dispatch_at(LESSON_DEPTH, &action),
             UiCommand::Open(screen) => {
                 self.has_asked_why |= screen.name() == ScreenName::Why;
                 self.stack.push(screen);
@@ -364,6 +372,7 @@ impl Ui {
 
     /// See [`App::settle`](super::App::settle).
     pub(super) fn settle(&mut self) {
+        super::dashboard::settle(self);
         super::pages::settle(self);
         keyboard::settle(self);
         super::reference::settle(self);
@@ -413,7 +422,7 @@ impl Ui {
         // The result of a failure stays beside every view. A script knows only the screens of its day.
         let keeps_account =
             active.session.lesson().is_sandbox() && self.preferences.keyboard != Keyboard::Script;
-        self.stack.show(view, &active.session, keeps_account);
+        self.stack.show(view, active, keeps_account);
         self.offer_at(LESSON_DEPTH, &Action::Focus(Half::Story));
     }
 
@@ -469,7 +478,7 @@ impl Ui {
         let active = self.active.insert(ActiveSession::new(session));
         active.view_mut().preferences = self.preferences;
         active.view_mut().is_only_lesson = self.ends_on_leave;
-        self.stack.begin(&active.session);
+        self.stack.begin(active);
         self.keys = KeyState::default();
         self.is_dirty = true;
 

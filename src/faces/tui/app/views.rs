@@ -27,7 +27,13 @@ pub(super) fn header(ui: &Ui) -> Header {
     let mut screens = ui.stack.screens().iter().skip(LESSON_DEPTH);
     let shown = screens.rfind(|it| is_beside(it.name()) && it.cover(&context) == Cover::Whole);
     let current = match shown.map(|screen| (screen.name(), screen)) {
-        None | Some((ScreenName::Lesson | ScreenName::Tasks, _)) => Current::Tab(tabs[0]),
+        None | Some((ScreenName::Lesson | ScreenName::Tasks | ScreenName::Dashboard, _)) => {
+            Current::Tab(tabs[0])
+        }
+        Some((ScreenName::Timeline, _)) => Current::Tab(Tab::Timeline),
+        Some((ScreenName::Prevent, _)) => Current::Tab(Tab::Prevent),
+        Some((ScreenName::Views, _)) => Current::Tab(Tab::More),
+        Some((ScreenName::Events, _)) if tabs.contains(&Tab::Events) => Current::Tab(Tab::Events),
         Some((ScreenName::Topology, _)) => Current::Tab(Tab::Cluster),
         Some((ScreenName::Hall, _)) => Current::Tab(Tab::Hall),
         Some((ScreenName::Load, _)) if tabs.contains(&Tab::Requests) => Current::Tab(Tab::Requests),
@@ -37,7 +43,11 @@ pub(super) fn header(ui: &Ui) -> Header {
         Some((_, screen)) => Current::Other(screen.title(&context)),
     };
 
-    let title_columns = halves.side.map_or(TITLE_COLUMNS, |_| halves.story.width);
+    let title_columns = match halves.side {
+        _ if super::dashboard::is_shown(ui) => (ui.area.width / 4).min(TITLE_COLUMNS),
+        Some(_) => halves.story.width,
+        None => TITLE_COLUMNS,
+    };
     Header { title_columns, tabs, current }
 }
 
@@ -52,6 +62,10 @@ pub(super) fn show(ui: &mut Ui, tab: Tab) {
         Tab::Cluster | Tab::Hall => ui.show(View::Topology),
         Tab::Requests => ui.show(View::Load),
         Tab::Messages => ui.show(View::Trace),
+        Tab::Timeline => ui.show(View::Timeline),
+        Tab::Prevent => ui.show(View::Prevent),
+        Tab::Events => ui.show(View::Events),
+        Tab::More => ui.show(View::More),
     }
 }
 

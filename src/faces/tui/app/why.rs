@@ -6,6 +6,7 @@ use podlab_app::why::{costs_hint, is_help};
 use podlab_explain::diagnosis::Subject;
 
 use super::ui::Ui;
+use crate::screen::dashboard::Inspector;
 use crate::screen::why::WhyScreen;
 
 pub(super) fn open(ui: &mut Ui, subject: Subject) {
@@ -14,6 +15,10 @@ pub(super) fn open(ui: &mut Ui, subject: Subject) {
     }
     ui.notifier.withdraw(&ui.locale.text("why-ask-again"));
     ui.has_asked_why |= ui.session().is_some_and(|it| is_help(it.cluster(), &subject));
+    if super::dashboard::is_shown(ui) {
+        super::dashboard::focus_cluster(ui);
+        return ui.stack.push(Box::new(Inspector::about(subject)));
+    }
     ui.stack.push(Box::new(WhyScreen::about(subject)));
 }
 

@@ -85,6 +85,10 @@ fn view_of(tab: Tab) -> View {
         Tab::Hall | Tab::Cluster => View::Topology,
         Tab::Requests => View::Load,
         Tab::Messages => View::Trace,
+        Tab::Timeline => View::Timeline,
+        Tab::Prevent => View::Prevent,
+        Tab::Events => View::Events,
+        Tab::More => View::More,
     }
 }
 

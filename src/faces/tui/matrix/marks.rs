@@ -140,7 +140,7 @@ pub(super) fn draw_cell(
     }
 }
 
-fn rate(look: &Look<'_>, traffic: Traffic) -> Phrase {
+pub(super) fn rate(look: &Look<'_>, traffic: Traffic) -> Phrase {
     match traffic {
         Traffic { loss: Some(Loss::ErrorStatus(Some(status))), .. } => {
             look.broken(status.to_string()).or(look.mark(Mark::Broken))

@@ -13,6 +13,7 @@
 //! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
 //! | [`marks`] [`pod_rows`] | the rows, where it has not |
+//! | [`overview`] | the same picture for the dashboard, with rows that stay in place |
 //! | [`print`](mod@print) | the same picture as SVG for paper |
 
 mod access;
@@ -25,6 +26,7 @@ mod gates;
 mod lanes;
 pub(crate) mod legend;
 mod marks;
+pub(crate) mod overview;
 pub(crate) mod palette;
 mod pen;
 mod plan;

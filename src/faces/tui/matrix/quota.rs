@@ -4,7 +4,7 @@ use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::quota::{figure, is_exhausted};
+use podlab_app::picture::quota::{figure, is_exhausted, urgency};
 use podlab_picture::Mark;
 use podlab_picture::quota::{Quota, QuotaMeter, Share};
 
@@ -15,14 +15,6 @@ use super::pen::Pen;
 const METERS_MAX: usize = 5;
 /// A narrower share has no room for a name.
 const SHARE_WIDTH_MIN: u16 = 4;
-
-/// The exhausted first, then by how full they are.
-fn urgency(meter: &QuotaMeter) -> (bool, i128) {
-    (
-        is_exhausted(meter),
-        i128::from(meter.used.milli) * 1_000 / i128::from(meter.hard.milli.max(1)),
-    )
-}
 
 /// Only its fullest meter, in one line.
 pub(super) fn draw_line(pen: &mut Pen<'_>, quota: &Quota) {

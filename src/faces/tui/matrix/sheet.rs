@@ -83,6 +83,11 @@ impl Sheet {
         }
     }
 
+    /// Turns the wire in a cell down, towards the row below.
+    pub(super) fn branch_down(&mut self, x: u16, y: u16, wire: Wire) {
+        self.join(x, y, DOWN, wire);
+    }
+
     /// The column from which a row has no text, card or wire until `x`.
     pub(super) fn free_before(&self, x: u16, y: u16) -> u16 {
         let texts = self.texts.iter().map(|(at, it)| Rect::new(at.x, at.y, it.width(), 1));

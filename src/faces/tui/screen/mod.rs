@@ -21,6 +21,7 @@ pub mod command;
 pub mod compare;
 pub mod confirm;
 pub(crate) mod consent;
+pub(crate) mod dashboard;
 pub mod dns;
 pub mod editor;
 pub mod etcd;

@@ -4,6 +4,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::dashboard;
 use podlab_app::guidance::assessment;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
@@ -39,6 +40,10 @@ pub(crate) struct Halves {
 pub(crate) fn halves(context: &ScreenContext<'_>, body: Rect) -> Halves {
     if context.is_on_page() {
         return Halves { story: STORY_ON_PAGE, side: Some(body) };
+    }
+
+    if context.active.is_some_and(dashboard::is_shown) {
+        return Halves { story: body, side: None };
     }
 
     let columns = story_columns(context, body);
@@ -122,6 +127,8 @@ pub(crate) fn is_beside_story(screen: ScreenName) -> bool {
 /// to the shell after each key.
 pub(crate) fn keeps_keyboard(context: &ScreenContext<'_>, screen: ScreenName) -> bool {
     match screen {
+        // The reference is searched at the prompt.
+        _ if context.active.is_some_and(dashboard::is_shown) => screen != ScreenName::Reference,
         // A question and the report need no shell.
         ScreenName::Tasks => context.active.is_some_and(|active| {
             let lesson = active.session.lesson();

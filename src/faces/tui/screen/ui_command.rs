@@ -56,6 +56,9 @@ pub enum UiCommand {
     /// Inject a fault, or repair one.
     InjectFault(Fault),
     Lab(LabCommand),
+    Dashboard(podlab_app::dashboard::Command),
+    /// Give an action to the lesson or the dashboard, as an entry of a menu does.
+    Action(Action),
     /// Go from the open session to the scenario of this name.
     Visit(String),
     Time(TimeCommand),

@@ -59,6 +59,11 @@ impl Learner {
         Self { app, size }
     }
 
+    pub(super) fn resize(&mut self, size: (u16, u16)) {
+        self.size = size;
+        self.app.on(Event::Resize(size.0, size.1));
+    }
+
     pub(super) fn session(&self) -> &Session {
         self.app.session().unwrap()
     }

@@ -21,6 +21,7 @@ use crate::theme::{Colours, Theme};
 
 mod activity;
 mod advice;
+mod dashboard;
 mod echo;
 mod every_screen;
 mod every_step;

@@ -15,6 +15,7 @@ use crate::screen_context::ScreenContext;
 /// How many keys stand before help and quit. The first two screens have no sheet for the others.
 fn keys_max(screen: ScreenName) -> usize {
     match screen {
+        _ if screen.is_dashboard_tab() => 8,
         ScreenName::Roster => 6,
         ScreenName::Home => 5,
         _ => 4,

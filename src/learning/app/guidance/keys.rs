@@ -10,6 +10,7 @@ use super::assessment::{self, Way};
 use super::{instruction, shortcut, suggestion};
 use crate::action::{Action, Resize};
 use crate::context::Context;
+use crate::dashboard;
 use crate::keymap::{self, Danger, Entry, Topic};
 use crate::lab::state::Shown;
 use crate::lab::{account, draft, programme};
@@ -39,7 +40,7 @@ pub struct Group {
 }
 
 impl Key {
-    fn new(name: impl Into<String>, hint: &'static str, target: Option<Target>) -> Self {
+    pub(crate) fn new(name: impl Into<String>, hint: &'static str, target: Option<Target>) -> Self {
         Self { name: name.into(), hint, target, danger: Danger::None }
     }
 
@@ -117,6 +118,7 @@ pub fn help_and_quit(context: &Context<'_>) -> [Key; 2] {
         ScreenName::Home | ScreenName::Roster => {
             Key::new("q", "key-quit", Some(Target::Button(Action::Quit)))
         }
+        front if front.is_dashboard_tab() => dashboard::keys::quit(),
         // An editor has a use for ctrl-q.
         _ if context.is_in_program() => Key::new("ctrl-] ctrl-q", "key-quit", None),
         _ => Key::new("ctrl-q", "key-quit", None),
@@ -129,6 +131,19 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
     if context.is_in_program() {
         let whole = in_shell(whole_screen_hint(active), Action::WholeScreen);
         return vec![Key::new("shift-up/down", "key-scroll-task", None), whole];
+    }
+
+    if dashboard::is_shown(active) && !active.view.shows_reference {
+        let mut keys = of_terminal(active);
+        keys.splice(
+            ..0,
+            dashboard::keys::in_shell(context).into_iter().take(if keys.is_empty() {
+                3
+            } else {
+                1
+            }),
+        );
+        return keys;
     }
 
     let mut keys = of_line(context, active, seen);
@@ -155,7 +170,6 @@ fn back_to_story() -> Key {
 
 /// What can be done about the line, the terminal and the pane that is open.
 fn of_line(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Key> {
-    let terminal = active.terminal();
     let mut keys = match active.view.lab.shown {
         _ if seen.body == Body::Hidden => vec![
             back_to_story(),
@@ -177,6 +191,14 @@ fn of_line(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec<Ke
     if active.view.is_enlarged {
         keys.extend(of_sheet(context, "? z", "key-next-size", Action::Resize(Resize::Enlarge)));
     }
+    keys.extend(of_terminal(active));
+    keys
+}
+
+/// What can be done about the program that runs in the terminal, and about the other terminals.
+fn of_terminal(active: &ActiveSession) -> Vec<Key> {
+    let terminal = active.terminal();
+    let mut keys = Vec::new();
     if terminal.is_some_and(|it| it.is_at_prompt_of_program()) {
         keys.push(Key::new("exit", "key-exit", None));
     } else if terminal.is_some_and(|it| it.running().is_some()) {
@@ -312,6 +334,10 @@ fn whole_screen_hint(active: &ActiveSession) -> &'static str {
 
 /// For the footer of a screen that has the keyboard.
 pub fn of_screen(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
+    if screen.is_dashboard_tab() || screen == ScreenName::Inspector {
+        return dashboard::keys::footer(context, screen);
+    }
+
     let session = context.session();
     let is_past = session.is_some_and(Session::is_in_the_past);
     let is_paused = !is_past && session.is_some_and(|session| session.pace().is_paused());
@@ -365,6 +391,10 @@ pub fn groups(
     screen: ScreenName,
     selected: Option<&TopologyItem>,
 ) -> Vec<Group> {
+    if screen.is_dashboard_tab() {
+        return dashboard::keys::groups(context);
+    }
+
     let title = match selected {
         Some(TopologyItem::Pod(key)) => format!("{} {}", key.kind.name(), key.name),
         Some(item) => item.target(),

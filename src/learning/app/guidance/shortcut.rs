@@ -84,6 +84,8 @@ pub fn travel(
     };
 
     active.console.discard_undone(&active.session, &locale.text("prompt-undone"));
+    active.view.lab.cancel();
+    active.view.dashboard.fixes.cancel();
     active.view.epoch += 1;
     Ok(text)
 }

@@ -11,6 +11,12 @@ use crate::tab::Tab;
 
 /// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
 pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
+    if context.active.is_some_and(crate::dashboard::is_shown) {
+        let hall = context.hall().map(|_| Tab::Hall);
+        let others = [Tab::Timeline, Tab::Prevent, Tab::Events, Tab::More];
+        return [Tab::Cluster].into_iter().chain(hall).chain(others).collect();
+    }
+
     let has_cluster = is_offered(context, View::Topology, 2);
     let has_messages = context.session().is_some_and(|session| {
         let lesson = session.lesson();

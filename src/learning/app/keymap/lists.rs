@@ -97,6 +97,10 @@ pub(super) fn texts() -> Vec<Entry> {
 pub(super) fn moving() -> Vec<Entry> {
     let scope = Scope::Lists;
     let wide = Scope::On(&[
+        S::Dashboard,
+        S::Timeline,
+        S::Prevent,
+        S::Inspector,
         S::Topology,
         S::Hall,
         S::Lesson,

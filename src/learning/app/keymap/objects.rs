@@ -9,6 +9,8 @@ use crate::screen_name::ScreenName as S;
 pub(super) fn objects() -> Vec<Entry> {
     let table = Scope::On(&[S::Table]);
     let selection = Scope::On(&[
+        S::Dashboard,
+        S::Inspector,
         S::Topology,
         S::Rack,
         S::Server,
@@ -71,7 +73,7 @@ pub(super) fn objects() -> Vec<Entry> {
             letter('/'),
             Action::Filter,
             "key-filter",
-            Scope::On(&[S::Table, S::Text, S::Events]),
+            Scope::On(&[S::Table, S::Text, S::Events, S::Inspector]),
             3,
         ),
         entry(
@@ -122,6 +124,21 @@ pub(super) fn objects() -> Vec<Entry> {
         entry(key(KeyCode::Tab), Action::Cycle, "key-beside", Scope::On(&[S::Termination]), 0),
         entry(key(KeyCode::Left), Action::Left, "key-earlier-end", Scope::On(&[S::Termination]), 1),
         entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Termination]), 1),
+        entry(
+            key(KeyCode::Tab),
+            Action::NextPane,
+            "dashboard-key-page",
+            Scope::On(&[S::Inspector]),
+            0,
+        ),
+        entry(
+            key(KeyCode::Enter),
+            Action::NextPane,
+            "dashboard-key-page",
+            Scope::On(&[S::Inspector]),
+            9,
+        ),
+        entry(key(KeyCode::Enter), Action::Enter, "key-open", Scope::On(&[S::Views]), 0),
         entry(key(KeyCode::Tab), Action::NextPane, "key-next-box", Scope::On(&[S::Topology]), 7),
         entry(key(KeyCode::Left), Action::Left, "key-read-second", Scope::On(&[S::Load]), 0),
         entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Load]), 9),

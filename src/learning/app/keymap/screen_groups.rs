@@ -5,6 +5,8 @@ use ScreenName as S;
 
 /// Screens on which an object can be selected.
 pub(super) const OBJECTS: &[S] = &[
+    S::Dashboard,
+    S::Inspector,
     S::Topology,
     S::Rack,
     S::Server,
@@ -33,6 +35,7 @@ pub(super) const OBJECTS: &[S] = &[
 ];
 /// Screens that open in front of a view.
 pub(super) const FRONT: &[S] = &[
+    S::Inspector,
     S::Text,
     S::Rack,
     S::Server,
@@ -54,6 +57,10 @@ pub(super) const FRONT: &[S] = &[
 
 /// The views: screens with only home behind them.
 pub(super) const BASES: &[S] = &[
+    S::Dashboard,
+    S::Timeline,
+    S::Prevent,
+    S::Views,
     S::Lesson,
     S::Tasks,
     S::Topology,

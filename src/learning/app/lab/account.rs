@@ -66,18 +66,8 @@ fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<
     let mut blocks = Vec::from_iter(lab.repairs.remark(context, lab.follower.trouble()));
     blocks.extend(LabBlock::of_report(context, &active.session, report, 0));
 
-    let runs = runs_chart(context, lab);
-    let has_runs = runs.is_some();
-    if let Some(Chart { heading, measure, bars, conclusion, .. }) = runs {
-        blocks.push(LabBlock::ChartHeading { title: heading, measure });
-        blocks.extend(bars.into_iter().map(|bar| LabBlock::Bar {
-            index: None,
-            bar,
-            is_chosen: false,
-        }));
-        blocks.extend(conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] }));
-    }
-    blocks.extend(edits(context, lab).map(|text| LabBlock::say(text, Meaning::Accent)));
+    let has_runs = runs_chart(context, lab).is_some();
+    blocks.extend(runs(context, lab));
 
     // After a run without harm, the runs have said all.
     let compared = if has_runs { comparison(lab) } else { ended_comparison(lab) };
@@ -90,6 +80,22 @@ fn blocks(context: &Context<'_>, active: &ActiveSession, report: Report) -> Vec<
             &lab.follower.repair_commands(plan, active.session.cluster()),
         ));
     }
+    blocks
+}
+
+/// The user's runs of the present failure side by side, and what has changed since the last.
+pub(crate) fn runs(context: &Context<'_>, lab: &Lab) -> Vec<LabBlock> {
+    let mut blocks = Vec::new();
+    if let Some(Chart { heading, measure, bars, conclusion, .. }) = runs_chart(context, lab) {
+        blocks.push(LabBlock::ChartHeading { title: heading, measure });
+        blocks.extend(bars.into_iter().map(|bar| LabBlock::Bar {
+            index: None,
+            bar,
+            is_chosen: false,
+        }));
+        blocks.extend(conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] }));
+    }
+    blocks.extend(edits(context, lab).map(|text| LabBlock::say(text, Meaning::Accent)));
     blocks
 }
 
@@ -127,7 +133,7 @@ pub fn comparison(lab: &Lab) -> Option<&Comparison> {
     })
 }
 
-fn chart(
+pub(crate) fn chart(
     context: &Context<'_>,
     active: &ActiveSession,
     plan: &Plan,

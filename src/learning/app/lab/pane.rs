@@ -105,7 +105,7 @@ impl Offer {
 }
 
 impl LabBlock {
-    pub(super) fn say(text: String, meaning: Meaning) -> Self {
+    pub(crate) fn say(text: String, meaning: Meaning) -> Self {
         Self::Paragraph { sentences: vec![Sentence::new(text, meaning)] }
     }
 

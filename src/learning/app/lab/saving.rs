@@ -1,6 +1,6 @@
 //! What can be saved of an experiment, or of a failure in the lab: a file that runs it, or its report.
 
-use podlab_lab::{Fact, LabError, variant};
+use podlab_lab::{Fact, LabError, saved_steps, variant};
 use podlab_session::past::Past;
 
 use super::chart::Chart;
@@ -12,12 +12,18 @@ use crate::state::active_session::ActiveSession;
 pub enum Saved {
     Experiment,
     Report,
+    /// All that the user has done, as the timeline of an experiment.
+    Steps,
 }
 
 impl Saved {
     /// The names to try in turn. `None` if nothing has happened that could be saved.
     pub fn names(self, active: &ActiveSession) -> Option<impl Iterator<Item = String>> {
         let stem = match programme::shown(active) {
+            _ if self == Self::Steps => {
+                active.view.lab.monitor.steps().first()?;
+                active.session.scenario().name()
+            }
             Some(programme) => programme.scenario.name(),
             None => &active.view.lab.follower.runs().last_plan()?.failure.name,
         };
@@ -40,6 +46,11 @@ impl Saved {
         let (session, runs) = (&active.session, active.view.lab.follower.runs());
         match self {
             Self::Report => Ok(report(active, locale)),
+            Self::Steps => {
+                let (steps, name) =
+                    (active.view.lab.monitor.steps(), file.trim_end_matches(".yaml"));
+                saved_steps::write(session, steps, name).map(Some)
+            }
             Self::Experiment if programme::shown(active).is_some() => {
                 Ok(Some(draft::text(session)))
             }

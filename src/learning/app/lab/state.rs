@@ -4,10 +4,15 @@ use std::sync::Arc;
 
 use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
+use podlab_cluster::{Fault, Input};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Account, Follower, LabError, LiveProgramme, Programme, Trouble, variant};
+use podlab_lab::{
+    Account, Follower, LabError, LiveProgramme, Monitor, Programme, Trouble, variant,
+};
 use podlab_scenario::experiment::{has_results, is_stepless};
-use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Script, Starter};
+use podlab_scenario::failure::{
+    self, Failure, Plan, PlanError, Progress, Protection, Script, Starter,
+};
 use podlab_scenario::waiver;
 use podlab_session::{Session, teacher};
 
@@ -21,13 +26,20 @@ use super::words;
 use crate::locale::{Locale, LocaleExt};
 
 /// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
-const SIGNALS_PER_FRAME: u64 = 2_000;
+pub(crate) const SIGNALS_PER_FRAME: u64 = 2_000;
 /// A skip goes on in steps of this length while no account asks for shorter ones.
 const SKIP_STEP: SimDuration = SimDuration::from_secs(1);
+
+/// Longer than any default timer of Kubernetes.
+const EVENT_WAIT_MAX: SimDuration = SimDuration::from_secs(400);
+const SCRIPT_STEP: SimDuration = SimDuration::from_millis(20);
+const SCRIPT_WAIT_MAX: SimDuration = SimDuration::from_millis(500);
 
 #[derive(Default)]
 pub struct Lab {
     pub follower: Follower,
+    /// It records only sandboxes and experiments.
+    pub monitor: Monitor,
     pub shown: Option<Shown>,
     /// The protection whose change is shown.
     pub protection: Option<Dial>,
@@ -60,6 +72,8 @@ enum Skip {
     Preparation,
     /// Until the programme is longer than this.
     InProgramme(usize),
+    /// Until the monitor has recorded more lines than this, or until this instant.
+    ToEvent(usize, SimTime),
     /// Until the account has more sentences than this.
     ToNews(usize),
     /// A moment is told whole once its second is over.
@@ -74,7 +88,13 @@ pub enum LabCommand {
     ChooseEntry(usize),
     Board(BoardCommand),
     Repair(Arc<Plan>),
+    /// Runs a script that is not a failure, such as one that scales a workload.
+    Run(Script),
+    /// Makes the spare node with this name join the cluster.
+    AddNode(String),
     Skip,
+    /// Skips ahead to the next event that the monitor records.
+    SkipToEvent,
     /// Ends the look at a moment, which has paused time.
     ReturnToPresent,
     /// Shows the change of the protection with this index, or hides it again.
@@ -100,18 +120,30 @@ pub enum LabCommand {
 
 impl Lab {
     /// After a replay, the account of the last failure opens by itself, and that of a command does not.
-    pub(crate) fn resumed(follower: Follower) -> Self {
+    pub(crate) fn resumed(follower: Follower, monitor: Monitor) -> Self {
         let announced = follower.trouble().filter(|it| !it.is_learners).map_or(0, |it| it.number);
-        Self { follower, announced, ..Self::default() }
+        Self { follower, monitor, announced, ..Self::default() }
     }
 
     /// To be called whenever the session has changed.
     pub fn follow(&mut self, session: &Session) {
-        self.follower.follow(session);
+        self.follow_failures(session);
         if has_results(session.scenario()) {
             let new = || LiveProgramme::of(session);
             self.programme.get_or_insert_with(new).follow(session);
         }
+    }
+
+    fn follow_failures(&mut self, session: &Session) {
+        self.follower.follow(session);
+        if session.lesson().is_sandbox() {
+            self.monitor.follow(session);
+        }
+    }
+
+    /// How much time may pass until the next call of [`Self::follow`].
+    fn interval(&self) -> Option<SimDuration> {
+        self.follower.interval().into_iter().chain(self.monitor.interval()).min()
     }
 
     /// The lab for a new run of the experiment. That of a changed file hurries to its result.
@@ -209,6 +241,21 @@ impl Lab {
         self.skip.is_some()
     }
 
+    /// Whether it repairs the cluster and applies a fix, before it injects a failure again.
+    pub(crate) fn is_repairing(&self) -> bool {
+        self.repairs.is_under_way()
+    }
+
+    /// Why the failure could not be injected again.
+    pub(crate) fn refusal(&self) -> Option<&str> {
+        self.repairs.refusal()
+    }
+
+    /// Stops skipping and repairing, because the history has been rewound.
+    pub fn cancel(&mut self) {
+        (self.skip, self.repairs, self.protection) = (None, Repairs::default(), None);
+    }
+
     /// Whether the account should open by itself now. It does so once for each failure that the
     /// learner has named, and in a sandbox for any command that has disturbed something.
     pub fn take_announcement(&mut self, session: &Session) -> bool {
@@ -249,6 +296,17 @@ impl Lab {
                 self.repairs = Repairs::default();
                 self.start(session, self.follower.to_repair(&plan, session.cluster()));
             }
+            LabCommand::Run(script) => {
+                self.repairs = Repairs::default();
+                self.run_briefly(session, script);
+            }
+            LabCommand::AddNode(node) => {
+                session.look_at_present();
+                session.submit(Input::Fault(Fault::NodeUp { node }));
+                session.pace_mut().resume();
+                self.follow(session);
+                self.run_for(session, SCRIPT_STEP);
+            }
             LabCommand::Skip => {
                 session.look_at_present();
                 self.chosen_entry = None;
@@ -256,6 +314,11 @@ impl Lab {
                     Some(programme) => Skip::InProgramme(programme.length()),
                     None => Skip::ToNews(self.follower.account().map_or(0, Account::length)),
                 });
+            }
+            LabCommand::SkipToEvent => {
+                session.look_at_present();
+                self.skip =
+                    Some(Skip::ToEvent(self.event_count(), session.present() + EVENT_WAIT_MAX));
             }
             LabCommand::ShowProtection(index) => {
                 // The refusal of an earlier change would otherwise go on covering the chart.
@@ -371,8 +434,23 @@ impl Lab {
         session.run_for(SimDuration::from_micros(1));
         session.submit(script.into_input(session.cluster(), Starter::Learner));
         session.pace_mut().resume();
-        self.follower.follow(session);
+        self.follow_failures(session);
         self.protection = None;
+    }
+
+    /// Waits for a quick script, so that a key which is pressed again builds on its result.
+    fn run_briefly(&mut self, session: &mut Session, script: Script) {
+        session.look_at_present();
+        session.run_for(SimDuration::from_micros(1));
+        let number = Script::next_number(session.cluster(), Starter::Learner);
+        self.start(session, script);
+
+        let end = session.present() + SCRIPT_WAIT_MAX;
+        while session.present() < end
+            && matches!(Progress::of(session.cluster(), number), Progress::Preparing)
+        {
+            self.run_for(session, SCRIPT_STEP);
+        }
     }
 
     /// Lets time pass. At a high speed that is done in slices, so that an account misses nothing.
@@ -382,7 +460,6 @@ impl Lab {
         loop {
             let speed = session.pace().speed().max(1);
             let slice = self
-                .follower
                 .interval()
                 .map_or(left, |it| (it.as_micros() * 1_000 / speed).max(1).min(left));
             has_happened |= session.tick(slice);
@@ -397,12 +474,15 @@ impl Lab {
     /// Lets a span pass at once, likewise in slices while an account is open.
     pub fn run_for(&mut self, session: &mut Session, span: SimDuration) {
         let mut left = span;
-        while let Some(slice) = self.follower.interval().filter(|slice| *slice < left) {
+        while let Some(slice) = self.interval().filter(|slice| *slice < left) {
             session.run_for(slice);
-            self.follower.follow(session);
+            self.follow_failures(session);
             left = left.saturating_sub(slice);
         }
         session.run_for(left);
+        if session.lesson().is_sandbox() {
+            self.monitor.follow(session);
+        }
     }
 
     #[must_use]
@@ -433,6 +513,11 @@ impl Lab {
                 Some(Skip::ToNews(known)) if account.is_some_and(|it| it.length() > known) => {
                     end_of_moment
                 }
+                Some(Skip::ToEvent(known, end))
+                    if self.event_count() > known || session.present() >= end =>
+                {
+                    None
+                }
                 Some(Skip::InProgramme(_)) if programme.is_none_or(Programme::is_over) => None,
                 Some(Skip::InProgramme(known))
                     if programme.is_some_and(|it| it.length() > known) =>
@@ -446,12 +531,16 @@ impl Lab {
                 None => None,
                 Some(Skip::Preparation | Skip::ToNews(_)) => self.follower.interval(),
                 Some(Skip::Until(_)) if self.programme().is_none() => self.follower.interval(),
-                Some(_) => self.follower.interval().or(Some(SKIP_STEP)),
+                Some(_) => self.interval().or(Some(SKIP_STEP)),
             };
             let Some(interval) = interval else { return self.skip = None };
             session.run_for(interval);
             self.follow(session);
         }
+    }
+
+    fn event_count(&self) -> usize {
+        self.monitor.recording().map_or(0, |recording| recording.lines.len())
     }
 
     fn go_on_repairing(&mut self, session: &mut Session) {

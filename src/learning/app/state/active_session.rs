@@ -16,6 +16,8 @@ use super::room::Room;
 use super::terminals::ShellPane;
 use crate::action::TimeCommand;
 use crate::compat::console::Console;
+use crate::dashboard::Dashboard;
+use crate::dashboard::fixes::Fixes;
 use crate::lab::state::Lab;
 use crate::state::terminals::Terminals;
 use crate::why::slip_note::SlipNotes;
@@ -47,6 +49,7 @@ pub struct ViewState {
     pub long_output: LongOutput,
     pub reading: Reading,
     pub lab: Lab,
+    pub dashboard: Dashboard,
     pub(crate) forecast: Forecast,
     pub redos: Redos,
     pub room: Room,
@@ -262,6 +265,8 @@ pub trait ActiveSessionExt {
     fn view_mut(&mut self) -> &mut ViewState;
 
     fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R;
+
+    fn with_fixes<R>(&mut self, work: impl FnOnce(&mut Fixes, &mut Lab, &Session) -> R) -> R;
 }
 
 impl ActiveSessionExt for ActiveSession {
@@ -275,5 +280,9 @@ impl ActiveSessionExt for ActiveSession {
 
     fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R {
         work(&mut self.view.lab, &mut self.session)
+    }
+
+    fn with_fixes<R>(&mut self, work: impl FnOnce(&mut Fixes, &mut Lab, &Session) -> R) -> R {
+        work(&mut self.view.dashboard.fixes, &mut self.view.lab, &self.session)
     }
 }

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use podlab_lab::Follower;
+use podlab_lab::{Follower, Monitor};
 use podlab_scenario::{Scenario, Size};
 use podlab_session::Session;
 use podlab_session::attempt::{Replay, advance_watched, scenario_hash, unverified_result};
@@ -17,6 +17,7 @@ use crate::symbols::Meaning;
 pub struct Loading {
     replay: Replay,
     follower: Follower,
+    monitor: Monitor,
     opening: Opening,
     /// The text id of a warning that takes the place of the usual message at the end.
     warning: Option<&'static str>,
@@ -36,7 +37,8 @@ pub struct Loaded {
 
 impl Loading {
     pub fn new(replay: Replay, opening: Opening, warning: Option<&'static str>) -> Self {
-        Self { replay, follower: Follower::default(), opening, warning, current: None }
+        let (follower, monitor) = Default::default();
+        Self { replay, follower, monitor, opening, warning, current: None }
     }
 
     pub fn lesson_name(&self) -> &str {
@@ -57,13 +59,14 @@ impl Loading {
         // whoever opens a link has come for its result.
         advance_watched(&mut self.replay, &mut |session| {
             self.follower.follow(session);
-            self.follower.interval()
+            self.monitor.follow(session);
+            self.follower.interval().into_iter().chain(self.monitor.interval()).min()
         })
     }
 
     /// `speed` is in thousandths of real time.
     pub fn finish(self, speed: u64, locale: &Locale) -> Loaded {
-        let Self { replay, follower, mut opening, warning, current } = self;
+        let Self { replay, follower, monitor, mut opening, warning, current } = self;
         let diverged = replay.diverged_after();
         let unverified = unverified_result(&replay);
 
@@ -114,7 +117,7 @@ impl Loading {
             opening = Opening::New;
         }
 
-        let mut lab = Lab::resumed(follower);
+        let mut lab = Lab::resumed(follower, monitor);
         lab.draft.mistake = draft::earlier_mistake(&session, locale);
         Loaded { session, lab, opening, opened, message }
     }

@@ -2,7 +2,7 @@
 
 mod account;
 mod list;
-mod paint;
+pub(super) mod paint;
 
 pub(crate) use account::AccountScreen;
 pub(crate) use list::FailureList;

@@ -28,7 +28,7 @@ const ENTRY_INDENT: &str = "   ";
 /// The pane follows its chosen row, or else its end, whenever one of them moves. In between, the
 /// learner can scroll.
 #[derive(Default)]
-pub(super) struct Scroll(Cell<Window>);
+pub(in crate::screen) struct Scroll(Cell<Window>);
 
 #[derive(Clone, Copy, Default)]
 struct Window {
@@ -40,7 +40,7 @@ struct Window {
 
 impl Scroll {
     /// Returns whether the action has scrolled.
-    pub(super) fn handle(&mut self, action: &Action) -> bool {
+    pub(in crate::screen) fn handle(&mut self, action: &Action) -> bool {
         let window = self.0.get_mut();
         scroll::scrolled(window.top, action, window.count, window.height)
             .map(|top| window.top = top)
@@ -97,7 +97,7 @@ impl Row {
     }
 }
 
-pub(super) fn pane(
+pub(in crate::screen) fn pane(
     context: &ScreenContext<'_>,
     pane: &Pane,
     scroll: &Scroll,

@@ -160,7 +160,7 @@ fn look(action: &Action, context: &ScreenContext<'_>) -> Option<Vec<UiCommand>> 
     Some(commands)
 }
 
-fn prose(
+pub(in crate::screen) fn prose(
     context: &ScreenContext<'_>,
     sentences: &[Sentence],
     columns: usize,

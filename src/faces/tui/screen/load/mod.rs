@@ -9,7 +9,7 @@
 //! | `page` | the same as data for a web page |
 
 mod chart;
-mod lanes;
+pub(super) mod lanes;
 mod page;
 
 use std::sync::atomic::{AtomicU16, Ordering};

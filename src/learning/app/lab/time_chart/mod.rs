@@ -1,5 +1,6 @@
 //! A part of a recording on one time axis. It is laid out here, and a face only draws it.
 
+mod live;
 mod rows;
 mod scale;
 mod text;
@@ -12,6 +13,7 @@ use serde::Serialize;
 use crate::locale::Locale;
 use crate::symbols::Meaning;
 use crate::text::width;
+pub use live::{LiveFrame, LiveLane};
 use rows::Draft;
 use scale::Scale;
 

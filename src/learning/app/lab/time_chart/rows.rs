@@ -103,13 +103,18 @@ fn place(subject: &Subject) -> u8 {
 }
 
 impl Row {
-    fn named(name: String) -> Self {
+    pub(super) fn named(name: String) -> Self {
         Self { name, node: String::new(), is_pod: false, pieces: Vec::new(), note: String::new() }
     }
 }
 
 impl Draft {
-    fn of(locale: &Locale, recording: &Recording, period: Period, lanes: &[LaneId]) -> Self {
+    pub(super) fn of(
+        locale: &Locale,
+        recording: &Recording,
+        period: Period,
+        lanes: &[LaneId],
+    ) -> Self {
         let (first, count) = (&recording[lanes[0]], lanes.len());
         let who = match Who::of(recording, lanes[0]) {
             who if count == 1 => who,

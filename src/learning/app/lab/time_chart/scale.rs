@@ -56,6 +56,11 @@ impl Scale {
         Some(scale)
     }
 
+    /// Exactly this period, without a fold.
+    pub(super) fn linear(period: Period, cells: usize) -> Self {
+        Self { period, fold: None, cells }
+    }
+
     pub(super) fn period(&self) -> Period {
         self.period
     }

@@ -1,0 +1,90 @@
+//! The rows of PVCs and of quotas.
+
+use ratatui::layout::Rect;
+
+use podlab_app::picture::ink::Ink;
+use podlab_app::picture::phrase::Phrase;
+use podlab_app::picture::quota::{fullest, is_exhausted};
+use podlab_picture::Picture;
+use podlab_picture::claim::{Claim, DiskFault};
+use podlab_picture::quota::Quota;
+
+use super::draw_label;
+use crate::matrix::claims::disk_symbol;
+use crate::matrix::pen::Pen;
+
+/// They stay in sight, so there is room for only a few.
+const QUOTAS_MAX: usize = 2;
+
+/// With more than there is room for, those that are full come first.
+pub(super) fn quotas(picture: &Picture) -> Vec<&Quota> {
+    let all = Vec::from_iter(picture.bands.iter().flat_map(|band| &band.quotas));
+    if all.len() <= QUOTAS_MAX {
+        return all;
+    }
+    let (full, others): (Vec<_>, Vec<_>) =
+        all.into_iter().partition(|it| fullest(it).is_some_and(is_exhausted));
+    full.into_iter().chain(others).take(QUOTAS_MAX).collect()
+}
+
+pub(super) fn draw_quota(pen: &mut Pen<'_>, quota: &Quota) {
+    let (look, y) = (pen.look, pen.y);
+    draw_label(pen, &quota.id, Ink::Muted, Phrase::default());
+    pen.y += 1;
+    let Some(meter) = fullest(quota) else { return };
+
+    let is_full = is_exhausted(meter);
+    let (ink, figure_ink) = if is_full { (Ink::Bad, Ink::Alarm) } else { (Ink::Link, Ink::Plain) };
+    let amounts = figure_ink.say(format!("{}/{}", meter.used.text, meter.hard.text));
+    let across = pen.plan.across(y);
+    let figure = amounts
+        .clone()
+        .and(Ink::Muted.say(&meter.resource))
+        .or(amounts)
+        .fit(across.width / 2, look.symbols);
+
+    let columns = across.width.saturating_sub(figure.width() + 2);
+    let bar = look.meter(meter.used.milli, meter.hard.milli, columns, ink);
+    pen.write(across, bar.join(figure_ink.say(look.symbols.pick("┃", "|"))).and(figure));
+    pen.place(across, &quota.id);
+}
+
+pub(super) fn draw_claim(pen: &mut Pen<'_>, claim: &Claim) {
+    let (look, y) = (pen.look, pen.y);
+    draw_label(pen, &claim.id, Ink::Link, Phrase::default());
+    pen.y += 1;
+
+    let mounted = claim.mounts.iter().find_map(|mount| mount.lane);
+    let start = claim
+        .lanes
+        .first()
+        .copied()
+        .or(mounted)
+        .map_or(pen.plan.across(y), |lane| pen.plan.cell(lane, y));
+    let status = match claim.mark.is_well() {
+        true => Ink::Muted.say(look.claim_status(claim)),
+        false => Ink::of(claim.mark).say(look.claim_status(claim)),
+    };
+
+    let fault =
+        claim.fault.as_ref().or_else(|| claim.mounts.iter().find_map(|mount| mount.fault.as_ref()));
+    let detail = match (fault, claim.fill, &claim.size) {
+        (Some(DiskFault::Full), _, _) => Ink::Alarm.say(look.word("dashboard-state-full")),
+        (Some(fault), _, _) => Ink::Bad.say(look.disk_fault(fault)),
+        (None, Some(percent), Some(size)) => Ink::Muted.say(
+            look.with("dashboard-claim-fill", &[("percent", &percent.to_string()), ("size", size)]),
+        ),
+        (None, _, size) => Ink::Muted.say(size.clone().unwrap_or_default()),
+    };
+
+    // Nothing else is in this row, so the words may run on into the next lane.
+    let symbol = if fault.is_some() {
+        look.mark(podlab_picture::Mark::Broken)
+    } else {
+        Ink::Link.say(disk_symbol(look))
+    };
+    let head = symbol.and(status);
+    let rest = Rect { width: pen.plan.width.saturating_sub(start.x), ..start };
+    let used = pen.write(rest, head.clone().and(detail).or(head));
+    pen.place(used, &claim.id);
+}

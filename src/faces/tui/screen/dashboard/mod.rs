@@ -1,0 +1,201 @@
+//! The [dashboard](podlab_app::dashboard) in a terminal: the cluster, the selection and the result.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `navigation` | moves the selection with the arrows |
+//! | `selection` `result` [`echo`] | the three panes below and beside the cluster |
+//! | `inspector` [`palette`] | what enter and `/` open |
+//! | `timeline` `prevent` `views` | the other tabs |
+
+pub(crate) mod echo;
+mod inspector;
+mod navigation;
+pub(crate) mod palette;
+mod prevent;
+mod result;
+mod selection;
+mod timeline;
+mod views;
+
+use std::cell::Cell;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use podlab_app::action::Action;
+use podlab_app::dashboard::Command;
+use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::scene::{Scene, node_key};
+use podlab_app::lab::account;
+use podlab_app::lab::saving::Saved;
+use podlab_app::lab::state::LabCommand;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::target::Target;
+use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_model::{Kind, ObjectKey};
+
+use super::ui_command::UiCommand;
+use super::{Screen, object_actions};
+use crate::hit::HitAreas;
+use crate::matrix::overview::Overview;
+use crate::screen_context::ScreenContext;
+pub(crate) use inspector::Inspector;
+pub(crate) use prevent::PreventScreen;
+pub(crate) use timeline::TimelineScreen;
+pub(crate) use views::ViewsScreen;
+
+/// From this size on, the selection has a panel beside the cluster.
+const PANEL_COLUMNS_MIN: u16 = 120;
+const PANEL_ROWS_MIN: u16 = 24;
+const PANEL_WIDTH: u16 = 31;
+const WIDE_PANEL_WIDTH: u16 = 44;
+const STRIP_ROWS: u16 = 2;
+const RESULT_ROWS_MIN: u16 = 7;
+const RESULT_ROWS_MAX: u16 = 16;
+
+#[derive(Default)]
+pub(crate) struct DashboardScreen {
+    /// The column in which up and down look for the next object.
+    column: Option<u16>,
+    /// How far the rows of the workloads are scrolled.
+    top: Cell<u16>,
+}
+
+/// The panes depend only on the size of the terminal.
+struct Panes {
+    cluster: Rect,
+    selection: Rect,
+    has_panel: bool,
+    result: Rect,
+}
+
+impl Panes {
+    fn of(area: Rect) -> Self {
+        let rows =
+            (area.height * 3 / 8).clamp(RESULT_ROWS_MIN, RESULT_ROWS_MAX).min(area.height / 2);
+        let upper = Rect { height: area.height - rows, ..area };
+        let result = Rect { y: upper.bottom(), height: rows, ..area };
+
+        let has_panel = area.width >= PANEL_COLUMNS_MIN && area.height >= PANEL_ROWS_MIN;
+        if has_panel {
+            let width = if area.width >= 160 { WIDE_PANEL_WIDTH } else { PANEL_WIDTH };
+            let cluster = Rect { width: area.width - width, ..upper };
+            let selection = Rect { x: cluster.right(), width, ..upper };
+            return Self { cluster, selection, has_panel, result };
+        }
+
+        let cluster = Rect { height: upper.height.saturating_sub(STRIP_ROWS), ..upper };
+        let selection =
+            Rect { y: cluster.bottom(), height: upper.height - cluster.height, ..upper };
+        Self { cluster, selection, has_panel, result }
+    }
+}
+
+fn item_of(key: &ObjectKey) -> TopologyItem {
+    match key.kind {
+        Kind::Node => TopologyItem::Node(key.name.clone()),
+        _ => TopologyItem::Pod(key.clone()),
+    }
+}
+
+fn select(item: &TopologyItem) -> Vec<UiCommand> {
+    let key = match item {
+        TopologyItem::Component { node, .. } => Some(node_key(node)),
+        _ => item.key(),
+    };
+    Vec::from_iter(key.map(|key| UiCommand::Dashboard(Command::Select(key))))
+}
+
+impl DashboardScreen {
+    /// `None` for an action that does not move the selection.
+    fn move_selection(
+        &mut self,
+        action: &Action,
+        context: &ScreenContext<'_>,
+    ) -> Option<Vec<UiCommand>> {
+        navigation::is_move(action).then_some(())?;
+        let scene = Scene::of(context)?;
+        let overview = Overview::draw(&scene, Panes::of(context.body).cluster.as_size());
+        let selected = scene.selected.as_ref().map(item_of);
+        let next =
+            navigation::moved(overview.places(), selected.as_ref(), action, &mut self.column);
+        Some(next.map_or_else(|| vec![UiCommand::Handled], |item| select(&item)))
+    }
+}
+
+impl Screen for DashboardScreen {
+    fn name(&self) -> ScreenName {
+        ScreenName::Dashboard
+    }
+
+    fn title(&self, context: &ScreenContext<'_>) -> String {
+        context.text("view-topology")
+    }
+
+    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        if let Some(commands) = self.move_selection(action, context) {
+            return commands;
+        }
+        let command = match action {
+            Action::SelectItem(item) => {
+                self.column = None;
+                return select(item);
+            }
+            Action::Menu => UiCommand::Dashboard(Command::Inspect),
+            Action::RunAgain => UiCommand::Lab(LabCommand::RunAgain),
+            Action::SaveReport => UiCommand::Lab(LabCommand::Save(Saved::Report)),
+            Action::EditExperiment => UiCommand::Lab(LabCommand::Edit),
+            Action::OpenLesson => {
+                let lesson = context.active.and_then(|active| account::lesson(context, active));
+                return Vec::from_iter(lesson.map(|name| UiCommand::Visit(name.to_owned())));
+            }
+            Action::Focus(_) | Action::Enter | Action::Dashboard(_) | Action::Paste(_) => {
+                return Vec::new();
+            }
+            _ => {
+                let selected = Scene::of(context).and_then(|scene| scene.selected);
+                return selected
+                    .map_or_else(Vec::new, |key| object_actions::commands(action, &key, context));
+            }
+        };
+        vec![command]
+    }
+
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let Some(scene) = Scene::of(context) else { return };
+        let panes = Panes::of(area);
+        let selected = scene.selected.as_ref().map(item_of);
+
+        let overview = Overview::draw(&scene, panes.cluster.as_size());
+        self.top.set(overview.top_for(selected.as_ref(), self.top.get()));
+        for place in
+            overview.paint(context.theme, selected.as_ref(), self.top.get(), panes.cluster, buffer)
+        {
+            // A click only ever selects, so that clicking a selected object twice does no harm.
+            if let Some(item) = place.item() {
+                hits.add(place.area, Target::Button(Action::SelectItem(item.clone())));
+            }
+        }
+        hits.seen.selected = selected;
+
+        let report = Report::of(&scene);
+        let paint_selection =
+            if panes.has_panel { selection::paint_panel } else { selection::paint_strip };
+        paint_selection(context, &scene, &report, panes.selection, buffer, hits);
+        result::paint(context, &scene, &report, panes.result, buffer, hits);
+    }
+}
+
+/// Chart and table lines, each in parts of one colour.
+fn line_of(
+    context: &ScreenContext<'_>,
+    parts: Vec<podlab_app::lab::report::Sentence>,
+) -> ratatui::text::Line<'static> {
+    context.spans(parts.into_iter().map(|part| (part.text, part.meaning)).collect())
+}

@@ -1,0 +1,249 @@
+//! The selected object and its actions: two rows below the cluster, or a panel beside it.
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Margin, Position, Rect};
+use ratatui::text::Line;
+
+use podlab_app::action::Action;
+use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::{Command, actions, fixes, panel};
+use podlab_app::symbols::Meaning;
+use podlab_app::target::Target;
+use podlab_app::text::{cut, fit, squeeze, width};
+
+use crate::hit::HitAreas;
+use crate::screen_context::ScreenContext;
+use crate::theme::Surface;
+use crate::widget::text;
+
+const GAP: usize = 2;
+/// The panel has room for this many facts, so that its actions never move.
+const FACT_ROWS: u16 = 4;
+const ACTION_ROWS: u16 = 5;
+const KEY_COLUMNS: usize = 4;
+
+/// A key with what it does. It can be clicked.
+struct Button {
+    key: String,
+    label: String,
+    meaning: Meaning,
+    action: Action,
+}
+
+impl Button {
+    fn new(key: &str, label: String, meaning: Meaning, command: Command) -> Self {
+        Self { key: key.to_owned(), label, meaning, action: Action::Dashboard(command) }
+    }
+
+    fn width(&self) -> usize {
+        width(&self.key) + 1 + width(&self.label)
+    }
+
+    /// Paints it at the beginning of `row`, with its label from the column `indent` on.
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        indent: usize,
+        row: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let is_dimmed = self.meaning == Meaning::Gone;
+        let key = fit(&self.key, indent.max(width(&self.key) + 1), "");
+        // Without colour, parentheses show that it is not available.
+        let label = if is_dimmed && !context.theme.has_tints() {
+            format!("({})", self.label)
+        } else {
+            self.label.clone()
+        };
+        let label = cut(
+            &label,
+            usize::from(row.width).saturating_sub(width(&key)),
+            context.theme.ellipsis(),
+        );
+        let line = context.spans(vec![
+            (key, if is_dimmed { Meaning::Gone } else { Meaning::Key }),
+            (label, self.meaning),
+        ]);
+        text::put(buffer, row, 0, &line);
+        hits.add_text(row, Position::ORIGIN, line.width(), Target::AppButton(self.action.clone()));
+
+        if let (Action::Dashboard(Command::Scale { .. }), Some(column)) =
+            (&self.action, self.key.find('-'))
+        {
+            let down = Action::Dashboard(Command::Scale { is_up: false });
+            hits.add_text(row, Position::new(column as u16, 0), 1, Target::AppButton(down));
+        }
+    }
+}
+
+fn actions(scene: &Scene<'_>, report: &Report) -> Vec<Button> {
+    let numbered = report.actions.iter().map(|action| {
+        let meaning = if action.is_available { Meaning::Text } else { Meaning::Gone };
+        Button::new(
+            &action.number.to_string(),
+            action.label.clone(),
+            meaning,
+            Command::Numbered(action.number),
+        )
+    });
+    let scale = actions::scale_label(scene).map(|(keys, label)| {
+        Button::new(keys, label, Meaning::Text, Command::Scale { is_up: true })
+    });
+    numbered.chain(scale).collect()
+}
+
+/// The ways back from a failure, the most important first.
+fn remedies(scene: &Scene<'_>, report: &Report) -> Vec<Button> {
+    let context = &scene.context;
+    let repair =
+        report.repair.clone().map(|label| Button::new("0", label, Meaning::Good, Command::Repair));
+    let fix = fixes::is_offered(scene)
+        .then(|| Button::new("9", context.text("dashboard-key-fix"), Meaning::Good, Command::Fix));
+    let undo = (!scene.steps().is_empty()).then(|| Button {
+        key: "ctrl-z".to_owned(),
+        label: context.text("key-undo"),
+        meaning: Meaning::Muted,
+        action: Action::Undo,
+    });
+    [repair, fix, undo].into_iter().flatten().collect()
+}
+
+fn name(scene: &Scene<'_>) -> String {
+    scene.selected.as_ref().map(panel::name).unwrap_or_default()
+}
+
+pub(super) fn paint_strip(
+    context: &ScreenContext<'_>,
+    scene: &Scene<'_>,
+    report: &Report,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    buffer.set_style(area, context.theme.surface(Surface::Sheet));
+    let inside = area.inner(Margin::new(1, 0));
+    let mut rows = inside.rows();
+    let (Some(first), Some(second)) = (rows.next(), rows.next()) else { return };
+
+    // The name gives way to the repair, and the other remedies give way to the name.
+    let columns = usize::from(inside.width);
+    let mut remedies = remedies(scene, report);
+    let total =
+        |buttons: &[Button]| buttons.iter().map(|button| button.width() + GAP).sum::<usize>();
+    let name = name(scene);
+    while remedies.len() > 1 && width(&name) + total(&remedies) > columns {
+        remedies.pop();
+    }
+    let room = columns.saturating_sub(total(&remedies));
+    text::put_at(
+        buffer,
+        first,
+        (0, 0),
+        &squeeze(&name, room, context.theme.ellipsis()),
+        context.theme.strong(),
+    );
+    hits.add_text(
+        first,
+        Position::ORIGIN,
+        width(&name).min(room),
+        Target::AppButton(Action::Dashboard(Command::Inspect)),
+    );
+
+    paint_row(context, &remedies, room + GAP, first, buffer, hits);
+    paint_row(context, &actions(scene, report), 0, second, buffer, hits);
+}
+
+fn paint_row(
+    context: &ScreenContext<'_>,
+    buttons: &[Button],
+    mut column: usize,
+    row: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    for button in buttons {
+        let start = row.width.min(column as u16);
+        button.paint(
+            context,
+            0,
+            Rect { x: row.x + start, width: row.width - start, ..row },
+            buffer,
+            hits,
+        );
+        let parentheses =
+            if button.meaning == Meaning::Gone && !context.theme.has_tints() { 2 } else { 0 };
+        column += button.width() + parentheses + GAP;
+    }
+}
+
+pub(super) fn paint_panel(
+    context: &ScreenContext<'_>,
+    scene: &Scene<'_>,
+    report: &Report,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    buffer.set_style(area, context.theme.surface(Surface::Story));
+    if !context.theme.has_tints() {
+        for row in 0..area.height {
+            text::put_at(
+                buffer,
+                area,
+                (0, row),
+                context.theme.pick("│", "|"),
+                context.style(Meaning::Frame),
+            );
+        }
+    }
+    let inside = Rect { x: area.x + 2, width: area.width.saturating_sub(3), ..area };
+    let columns = usize::from(inside.width);
+    let row = |number: u16| Rect { y: inside.y + number, height: 1, ..inside }.intersection(inside);
+    let short =
+        |text: &str, meaning| context.line(cut(text, columns, context.theme.ellipsis()), meaning);
+
+    // A long name continues on the next row, in place of the last fact.
+    let name = podlab_app::text::folded(&name(scene), columns).into_iter();
+    let mut head = Vec::from_iter(name.map(|part| text::line(part, context.theme.strong())));
+    head.extend(panel::facts(scene).iter().map(|fact| short(fact, Meaning::Muted)));
+    text::put_lines(
+        buffer,
+        Rect { y: inside.y + 1, height: 1 + FACT_ROWS, ..inside }.intersection(inside),
+        &head,
+    );
+
+    let mut y = FACT_ROWS + 3;
+    for (number, button) in (y..).zip(actions(scene, report)) {
+        button.paint(context, KEY_COLUMNS, row(number), buffer, hits);
+    }
+    y += ACTION_ROWS;
+    let others = [
+        Button::new("/", context.text("dashboard-more-actions"), Meaning::Muted, Command::Search),
+        Button::new(
+            "enter",
+            context.text("dashboard-inspect-long"),
+            Meaning::Muted,
+            Command::Inspect,
+        ),
+    ];
+    let remedies = remedies(scene, report);
+    for button in
+        others.iter().chain(remedies.iter().filter(|button| button.action != Action::Undo))
+    {
+        button.paint(context, KEY_COLUMNS, row(y), buffer, hits);
+        y += 1;
+    }
+
+    let log = Rect { y: inside.y + y + 1, ..inside }.intersection(inside);
+    let lines = panel::log(scene, usize::from(log.height.saturating_sub(1)));
+    if !lines.is_empty() {
+        let heading = context.line(context.text("dashboard-log"), Meaning::Accent);
+        let lines: Vec<Line<'_>> = [heading]
+            .into_iter()
+            .chain(lines.iter().map(|line| short(line, Meaning::Muted)))
+            .collect();
+        text::put_lines(buffer, log, &lines);
+    }
+}

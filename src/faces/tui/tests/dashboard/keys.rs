@@ -1,0 +1,102 @@
+//! Which keys are the dashboard's, and which the shell's.
+
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::preferences::Keyboard;
+use podlab_cluster::Input;
+use podlab_engine::Seed;
+use podlab_model::{Kind, Pod};
+
+use super::{LAB, Learner, open};
+use crate::capture::screenshot::{Keys, run_keys_on};
+use crate::tests::SMALL;
+
+impl Learner {
+    fn front(&self) -> ScreenName {
+        self.app.ui.stack.screens().last().unwrap().name()
+    }
+}
+
+#[test]
+fn random_navigation_never_changes_the_cluster() {
+    const KEYS: [&str; 8] = ["up", "down", "left", "right", "enter", "tab", "space", "esc"];
+    for seed in 0..3 {
+        let mut user = open(&LAB, SMALL);
+        let mut random = Seed(seed).stream("keys");
+        for _ in 0..120 {
+            user.press(KEYS[random.below(KEYS.len() as u64) as usize]);
+        }
+
+        let inputs = user.session().learner_inputs().map(|entry| &entry.input);
+        let changes = Vec::from_iter(inputs.filter(|input| !matches!(input, Input::Note(_))));
+        assert!(changes.is_empty(), "seed {seed}: {changes:?}");
+    }
+}
+
+#[test]
+fn a_letter_starts_a_command_and_none_of_its_signs_is_an_action() {
+    let mut user = open(&LAB, SMALL);
+    let screen = user.press("'kubectl get pods -n kube-system --v=0 | head -4' enter wait:1s");
+    assert_eq!(user.front(), ScreenName::Prompt);
+    assert!(screen.contains("READY"), "{screen}");
+    assert_eq!(user.step_count(), 0);
+
+    user.press("down");
+    assert_eq!(user.front(), ScreenName::Dashboard);
+}
+
+#[test]
+fn esc_discards_a_begun_line() {
+    let mut user = open(&LAB, SMALL);
+    let screen = user.press("'kube' esc 'echo $((6*7))' enter wait:1s");
+    assert!(screen.contains("42"), "{screen}");
+}
+
+#[test]
+fn q_and_ctrl_c_ask_before_quitting() {
+    for key in ["q", "ctrl-c"] {
+        let mut user = open(&LAB, SMALL);
+        user.press(key);
+        assert!(user.front() == ScreenName::Menu && !user.app.is_over());
+        user.press("enter");
+        assert!(user.app.is_over());
+    }
+}
+
+#[test]
+fn the_search_injects_a_failure_on_the_selection() {
+    for keys in ["/", "? x"] {
+        let mut user = open(&LAB, SMALL);
+        user.move_to("down", Kind::Pod, "worker");
+        user.press(keys);
+        user.press("'image-pull' enter");
+        user.pass(10);
+        let is_stuck = |pod: &Pod| {
+            pod.metadata.name.as_deref().is_some_and(|it| it.starts_with("worker"))
+                && !pod.is_ready()
+        };
+        assert_eq!(user.session().cluster().count::<Pod>(is_stuck), 1);
+    }
+}
+
+#[test]
+fn the_angle_brackets_look_at_earlier_events_and_return() {
+    let mut user = open(&LAB, SMALL);
+    user.press("1");
+    user.pass(20);
+    user.press("< <");
+    let earlier = user.session().now();
+    assert!(user.session().is_in_the_past());
+
+    user.press(">");
+    assert!(user.session().now() > earlier);
+    user.press("esc");
+    assert!(!user.session().is_in_the_past() && user.app.is_running());
+}
+
+#[test]
+fn scripted_keys_keep_their_meaning() {
+    let mut user = open(&LAB, SMALL);
+    run_keys_on(&mut user.app, Keyboard::Script, Keys::parse("2").unwrap(), SMALL);
+    assert_eq!(user.front(), ScreenName::Topology);
+    assert_eq!(user.step_count(), 0);
+}

@@ -1,0 +1,85 @@
+//! The dashboard, as a user drives it with keys and clicks.
+
+mod actions;
+mod keys;
+mod saving;
+mod subjects;
+
+use std::sync::{Arc, LazyLock};
+
+use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::scene::Scene;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, ObjectKey};
+use podlab_scenario::{Language, catalog, load};
+use podlab_session::Session;
+
+use super::learner::Learner;
+use super::{app, plain};
+use crate::theme::Theme;
+
+static LAB: LazyLock<Session> =
+    LazyLock::new(|| Session::open(catalog::lab().unwrap(), 1).unwrap());
+static BOOKSHOP: LazyLock<Session> = LazyLock::new(|| {
+    Session::open(load("bookshop.yaml", include_str!("bookshop.yaml")).unwrap().into(), 1).unwrap()
+});
+
+fn open(session: &Session, size: (u16, u16)) -> Learner {
+    open_in(session, size, Language::English, plain())
+}
+
+fn open_in(session: &Session, size: (u16, u16), language: Language, theme: Theme) -> Learner {
+    let mut app = app(language, theme);
+    app.attach(session.clone());
+    app.session_mut().unwrap().pace_mut().resume();
+    let mut user = Learner::with(app, size);
+    user.pass(2);
+    user
+}
+
+impl Learner {
+    fn scene<R>(&self, read: impl FnOnce(&Scene<'_>) -> R) -> R {
+        read(&Scene::of(&self.app.ui.context(ScreenName::Dashboard)).unwrap())
+    }
+
+    fn report(&self) -> Arc<Report> {
+        self.scene(Report::of)
+    }
+
+    fn selected(&self) -> ObjectKey {
+        self.scene(|scene| scene.selected.clone().unwrap())
+    }
+
+    /// Lets simulated time pass, without testing any fix meanwhile.
+    fn pass(&mut self, seconds: u64) {
+        let active = self.app.ui.active.as_mut().unwrap();
+        while active.view().lab.is_skipping() {
+            active.with_lab(|lab, session| lab.work(session));
+        }
+        active.with_lab(|lab, session| lab.run_for(session, SimDuration::from_secs(seconds)));
+        self.app.settle();
+    }
+
+    /// Presses one arrow until an object of this kind is selected, and returns how often.
+    fn move_to(&mut self, arrow: &str, kind: Kind, name: &str) -> usize {
+        for count in 0..30 {
+            let selected = self.selected();
+            if selected.kind == kind && selected.name.starts_with(name) {
+                return count;
+            }
+            self.press(arrow);
+        }
+        panic!("{arrow} does not lead to {kind:?} {name}\n{}", self.screen());
+    }
+
+    fn step_count(&self) -> usize {
+        self.scene(|scene| scene.steps().len())
+    }
+}
+
+/// The words of a screen or a sentence, however they are wrapped.
+fn words(text: &str) -> String {
+    text.split_whitespace().collect()
+}

@@ -1,0 +1,69 @@
+//! Saved actions give the same outcome when they run as an experiment.
+
+use podlab_app::lab::saving::Saved;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_cluster::Cluster;
+use podlab_lab::Programme;
+use podlab_model::{Kind, Meta, Pod};
+use podlab_scenario::{Run, load};
+use podlab_session::Session;
+
+use super::{BOOKSHOP, LAB, open};
+use crate::tests::SMALL;
+
+/// The machines, and the Pods of each application with their readiness.
+fn outcome(cluster: &Cluster) -> Vec<String> {
+    let nodes =
+        cluster.nodes().iter().map(|node| format!("{} {}", node.name, cluster.is_on(&node.name)));
+    let pods = cluster.all::<Pod>().into_iter().filter(|pod| pod.metadata.namespace() == "default");
+    let mut pods = Vec::from_iter(
+        pods.map(|pod| format!("{:?} {}", pod.metadata.label("app"), pod.is_ready())),
+    );
+    podlab_engine::Sort::stable_sort(&mut pods[..]);
+    nodes.chain(pods).collect()
+}
+
+fn check(session: &Session, workload: &str) {
+    let mut user = open(session, SMALL);
+    for keys in ["right 1", "+", "4", "0", "up 1", "0"] {
+        user.press(keys);
+        user.pass(15);
+    }
+    user.move_to("up", Kind::Node, "node");
+    user.press("+");
+    user.move_to("up", Kind::Node, "master");
+    user.press("1");
+    user.pass(30);
+    user.run(&format!("kubectl scale deployment {workload} --replicas=20"));
+    user.pass(60);
+
+    let active = user.app.ui.active.as_ref().unwrap();
+    let text = Saved::Steps.text(active, "saved.yaml", &user.app.ui.locale).unwrap().unwrap();
+    let mut run = Run::open(load("saved.yaml", &text).unwrap().into(), 1).unwrap();
+    let mut programme = Programme::of(run.lesson(), run.cluster());
+    while !programme.is_over() {
+        programme.step(&mut run);
+    }
+
+    assert!(programme.items.iter().all(|item| item.error().is_none()), "{text}");
+    assert_eq!(programme.items.len(), user.step_count(), "{text}");
+    assert_eq!(outcome(run.cluster()), outcome(user.session().cluster()), "{text}");
+
+    // A command takes effect a few milliseconds sooner or later, so a request may fall on either side.
+    let lost = |recording: &podlab_lab::recording::Recording| {
+        recording.requests_in(recording.period()).lost
+    };
+    let (live, repeated) =
+        (lost(active.view().lab.monitor.recording().unwrap()), lost(programme.recording()));
+    assert!(live > 100 && live.abs_diff(repeated) <= live / 20, "{live} and {repeated}\n{text}");
+}
+
+#[test]
+fn actions_in_the_lab_are_saved_as_an_experiment() {
+    check(&LAB, "web");
+}
+
+#[test]
+fn actions_in_a_users_file_are_saved_as_an_experiment() {
+    check(&BOOKSHOP, "storefront");
+}

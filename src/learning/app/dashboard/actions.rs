@@ -1,0 +1,197 @@
+//! The numbered actions of each kind of object, and what they do to the selected one.
+
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_scenario::failure::{self, Need, Plan, Purpose, Script, Survey};
+
+use super::repair;
+use super::scene::{Role, Scene};
+use crate::lab::state::LabCommand;
+use crate::lab::words;
+
+pub use super::scaling::{scale, scale_label};
+
+/// In a larger cluster, an action is checked only when the user chooses it.
+const CHECKED_PODS_MAX: usize = 300;
+
+/// The command that carries out an action, or the reason why it is not available.
+pub type Effect = Result<LabCommand, String>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NumberedAction {
+    /// From 1.
+    pub number: usize,
+    pub label: String,
+    pub is_available: bool,
+}
+
+/// What a number stands for. Its place in [`table`] never changes.
+#[derive(Clone, Copy)]
+enum Slot {
+    /// A failure of the catalogue, by name.
+    Failure(&'static str),
+    /// `sigterm`; for a Pod that is already terminating, a forced deletion.
+    Delete,
+    /// This failure; for a machine that is off, its repair.
+    Power(&'static str),
+}
+
+fn table(role: Role) -> &'static [Slot] {
+    use Slot::{Delete, Failure, Power};
+    match role {
+        Role::Pod => &[Delete, Failure("crash"), Failure("not-ready"), Failure("pending")],
+        Role::Workload => {
+            &[Failure("rollout"), Failure("image-pull"), Failure("crash-loop"), Failure("pending")]
+        }
+        Role::Service => &[
+            Failure("no-endpoints"),
+            Failure("wrong-port"),
+            Failure("policy-blocks"),
+            Failure("slow"),
+        ],
+        Role::Claim => &[
+            Failure("volume-full"),
+            Failure("claim-deleted"),
+            Failure("disk-on-dead-node"),
+            Failure("claim-pending"),
+        ],
+        Role::Master => &[
+            Power("master-down"),
+            Failure("leader-cut-off"),
+            Failure("api-server-down"),
+            Failure("etcd-slow"),
+        ],
+        Role::Node => {
+            &[Power("node-down"), Failure("node-cut-off"), Failure("drain"), Failure("disk-full")]
+        }
+        Role::Quota => &[Failure("quota-full"), Failure("quota-blocks-rollout")],
+        Role::Other => &[],
+    }
+}
+
+/// The failures behind the numbered actions of a kind of object.
+pub(super) fn failures_of(role: Role) -> impl Iterator<Item = &'static str> {
+    table(role).iter().map(|slot| match slot {
+        Slot::Failure(name) | Slot::Power(name) => *name,
+        Slot::Delete => "sigterm",
+    })
+}
+
+/// The actions of the selected object.
+#[must_use]
+pub fn numbered(scene: &Scene<'_>) -> Vec<NumberedAction> {
+    let Some(key) = &scene.selected else { return Vec::new() };
+    let is_checked = scene.cluster.count_of(Kind::Pod) <= CHECKED_PODS_MAX;
+    let survey = is_checked.then(|| Survey::around(scene.cluster, key));
+
+    let slots = table(scene.role(key)).iter().enumerate();
+    let action = |(index, slot): (usize, &Slot)| NumberedAction {
+        number: index + 1,
+        label: label(scene, key, *slot),
+        is_available: survey.as_ref().is_none_or(|it| effect(scene, key, *slot, it).is_ok()),
+    };
+    slots.map(action).collect()
+}
+
+/// What the key with this number does to the selected object.
+///
+/// # Errors
+/// Why it does nothing.
+pub fn choose(scene: &Scene<'_>, number: usize) -> Effect {
+    let key =
+        scene.selected.as_ref().ok_or_else(|| scene.context.text("dashboard-no-selection"))?;
+    let slot = number.checked_sub(1).and_then(|index| table(scene.role(key)).get(index));
+    let Some(slot) = slot else {
+        let values = [("object", &*key.to_string()), ("key", &number.to_string())];
+        return Err(scene.context.sentence("dashboard-no-such-action", &values));
+    };
+
+    effect(scene, key, *slot, &Survey::around(scene.cluster, key)).map_err(|reason| {
+        let values = [("action", &*label(scene, key, *slot)), ("reason", &reason)];
+        scene.context.sentence("dashboard-unavailable", &values)
+    })
+}
+
+/// What [`Command::Inject`](super::Command::Inject) does.
+///
+/// # Errors
+/// What the failure needs and the cluster lacks.
+pub fn inject_named(scene: &Scene<'_>, name: &str, is_aimed: bool) -> Effect {
+    match scene.selected.as_ref().filter(|_| is_aimed) {
+        Some(key) => inject(scene, key, name, &Survey::around(scene.cluster, key)),
+        None => plan(scene, name, &Survey::of(scene.cluster))?
+            .map_err(|need| words::needs(scene.context.locale, need)),
+    }
+}
+
+fn label(scene: &Scene<'_>, key: &ObjectKey, slot: Slot) -> String {
+    match slot {
+        Slot::Failure(name) => scene.context.text(&format!("dashboard-action-{name}")),
+        Slot::Delete if is_terminating(scene, key) => scene.context.text("dashboard-action-force"),
+        Slot::Delete => scene.context.text("dashboard-action-sigterm"),
+        Slot::Power(_) if scene.cluster.is_on(&key.name) => {
+            scene.context.text("dashboard-action-power-off")
+        }
+        Slot::Power(_) => scene.context.text("dashboard-action-power-on"),
+    }
+}
+
+fn effect(scene: &Scene<'_>, key: &ObjectKey, slot: Slot, survey: &Survey) -> Effect {
+    let delete = |flags| command(format!("{} delete pod {} {flags}", kubectl(key), key.name));
+    match slot {
+        Slot::Delete if is_terminating(scene, key) => Ok(delete("--force --grace-period=0")),
+        // The failure needs a Pod that is ready, but any Pod can be deleted.
+        Slot::Delete => {
+            Ok(inject(scene, key, "sigterm", survey).unwrap_or_else(|_| delete("--wait=false")))
+        }
+        Slot::Power(_) if !scene.cluster.is_on(&key.name) => Ok(repair::power_on(scene, key)),
+        Slot::Failure(name) | Slot::Power(name) => inject(scene, key, name, survey),
+    }
+}
+
+fn inject(scene: &Scene<'_>, key: &ObjectKey, name: &str, survey: &Survey) -> Effect {
+    plan(scene, name, survey)?.map_err(|need| reason(scene, key, need, survey))
+}
+
+/// The outer error says that there is no such failure.
+fn plan(
+    scene: &Scene<'_>,
+    name: &str,
+    survey: &Survey,
+) -> Result<Result<LabCommand, Need>, String> {
+    let failure = failure::find(scene.active.session.scenario(), name);
+    let failure = failure.map_err(|error| error.to_string())?;
+    let plans = Plan::choices(failure, scene.cluster, survey, 1);
+    Ok(plans.map(|mut plans| LabCommand::Break(Box::new(plans.swap_remove(0)))))
+}
+
+fn reason(scene: &Scene<'_>, key: &ObjectKey, need: Need, survey: &Survey) -> String {
+    let name = [("name", &*key.name)];
+    if key.kind == Kind::Node && !scene.cluster.is_on(&key.name) {
+        return scene.context.sentence("dashboard-needs-power", &name);
+    }
+    if key.kind != Kind::Node && survey.focus().is_none() {
+        let id = match key.kind {
+            Kind::Pod => "dashboard-needs-readiness",
+            _ => "dashboard-needs-ready-pod",
+        };
+        return scene.context.sentence(id, &name);
+    }
+    words::needs(scene.context.locale, need)
+}
+
+fn is_terminating(scene: &Scene<'_>, key: &ObjectKey) -> bool {
+    let object = scene.cluster.object(key);
+    object.is_some_and(|it| it.get::<Pod>().is_some_and(|pod| pod.metadata.is_terminating()))
+}
+
+pub(super) fn command(line: String) -> LabCommand {
+    LabCommand::Run(Script::new(Purpose::Command, vec![line]))
+}
+
+/// `kubectl`, with the namespace of the object unless that is the default.
+pub(super) fn kubectl(key: &ObjectKey) -> String {
+    match &*key.namespace {
+        "" | "default" => "kubectl".to_owned(),
+        namespace => format!("kubectl -n {namespace}"),
+    }
+}

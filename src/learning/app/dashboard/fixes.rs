@@ -1,0 +1,255 @@
+//! Tests the fixes for the latest failure in the background, and applies the best with `9`.
+
+use podlab_lab::variants::{self, Column};
+use podlab_lab::{Comparison, Conclusion, Series};
+use podlab_scenario::failure::{Plan, Protection};
+use podlab_session::Session;
+use podlab_session::past::Past;
+
+use super::duration;
+use super::episode::Episode;
+use super::scene::Scene;
+use crate::background::{Task, Work};
+use crate::lab::results;
+use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
+use crate::locale::LocaleExt;
+use crate::symbols::Meaning;
+
+#[derive(Default)]
+pub struct Fixes {
+    /// One row of the comparison, with the number of its failure.
+    series: Option<(u64, Task<Series>)>,
+    /// Whether the user has pressed `9` and waits for the comparison.
+    pub is_wanted: bool,
+    variants: Variants,
+}
+
+/// The variants in the file of an experiment. They run when the Prevent tab asks for them.
+#[derive(Default)]
+enum Variants {
+    #[default]
+    NotAsked,
+    Running(Task<VariantRuns>),
+    Done(Vec<Column>),
+}
+
+struct VariantRuns {
+    columns: Vec<Column>,
+    played: usize,
+}
+
+impl Work for Series {
+    fn advance(&mut self) -> bool {
+        Self::advance(self, SIGNALS_PER_FRAME);
+        self.result.is_some()
+    }
+}
+
+impl Work for VariantRuns {
+    fn advance(&mut self) -> bool {
+        let Some(job) = variants::jobs(&self.columns).nth(self.played) else { return true };
+        job.play();
+        self.played += 1;
+        false
+    }
+}
+
+/// What `9` has to do next.
+pub enum Next {
+    Wait,
+    /// The comparison starts when the failure has run its course.
+    Skip,
+    /// The alternative with this index.
+    Apply(usize),
+    /// There is no fix to apply, for this reason.
+    Refuse(String),
+}
+
+impl Fixes {
+    /// Whether [`Self::work`] has to be called, even while time is paused.
+    #[must_use]
+    pub fn has_work(&self, lab: &Lab) -> bool {
+        let trouble = lab.follower.trouble().filter(|trouble| trouble.is_learners);
+        let comparison = trouble.and_then(|trouble| trouble.comparison.as_ref());
+        self.is_wanted
+            || comparison.is_some_and(|comparison| !comparison.is_complete())
+            || matches!(self.variants, Variants::Running(_))
+    }
+
+    /// Starts the next task, and collects a finished one. Returns whether a result has arrived.
+    pub fn work(&mut self, lab: &mut Lab) -> bool {
+        if let Variants::Running(task) = &mut self.variants
+            && let Some(runs) = task.poll()
+        {
+            self.variants = Variants::Done(runs.columns);
+            return true;
+        }
+
+        let number = lab.follower.trouble().filter(|it| it.is_learners).map(|it| it.number);
+        let open = lab.follower.comparison_mut().and_then(|it| it.open_series().next());
+        let Some((number, open)) = number.zip(open) else {
+            self.series = None;
+            return false;
+        };
+        match &mut self.series {
+            Some((own, task)) if *own == number => {
+                let Some(done) = task.poll() else { return false };
+                (*open, self.series) = (done, None);
+                self.work(lab);
+                true
+            }
+            _ => {
+                self.series = Some((number, Task::start(open.clone())));
+                false
+            }
+        }
+    }
+
+    /// Discards the work that belongs to a history which has been undone.
+    pub fn cancel(&mut self) {
+        (self.series, self.is_wanted) = (None, false);
+    }
+
+    /// Starts to run the file's variants, once its own timeline has ended.
+    pub fn ask_for_variants(&mut self, lab: &Lab, session: &Session) {
+        if let (Variants::NotAsked, Some(played)) = (&self.variants, lab.programme())
+            && played.is_over()
+            && has_variants(session)
+        {
+            let columns = variants::columns(played, Past::at_arrival(session).cluster());
+            self.variants = Variants::Running(Task::start(VariantRuns { columns, played: 0 }));
+        }
+    }
+
+    pub(super) fn variants(&self) -> Option<&[Column]> {
+        let Variants::Done(columns) = &self.variants else { return None };
+        Some(columns)
+    }
+}
+
+pub(super) fn has_variants(session: &Session) -> bool {
+    !podlab_scenario::format::ScenarioSpec::of(session.scenario()).variants.is_empty()
+}
+
+/// The user's latest failure, if there are fixes to test for it.
+pub(super) fn plan<'a>(scene: &Scene<'a>) -> Option<&'a Plan> {
+    let trouble = scene.active.view.lab.follower.trouble().filter(|it| it.is_learners)?;
+    trouble
+        .watch
+        .plan
+        .as_deref()
+        .filter(|it| !it.failure.protections.is_empty() && !trouble.watch.has_failed())
+}
+
+fn comparison<'a>(scene: &Scene<'a>) -> Option<&'a Comparison> {
+    scene.active.view.lab.follower.trouble()?.comparison.as_ref()
+}
+
+/// The fix that a complete comparison recommends.
+fn recommended(conclusion: Conclusion<'_>) -> Option<&Protection> {
+    match conclusion {
+        Conclusion::Prevents(fix)
+        | Conclusion::Shields(fix)
+        | Conclusion::Ends(fix)
+        | Conclusion::HelpsMost(fix)
+        | Conclusion::OnlyCures(fix)
+        | Conclusion::MayHelp(fix) => Some(fix),
+        _ => None,
+    }
+}
+
+/// The index of that fix among the alternatives.
+pub(super) fn best_index(comparison: &Comparison) -> Option<usize> {
+    let best = recommended(comparison.conclusion()?)?;
+    comparison.alternatives.iter().position(|it| it.protection == *best)
+}
+
+/// Whether `9` has a fix to apply, or may have one when the tests have finished.
+#[must_use]
+pub fn is_offered(scene: &Scene<'_>) -> bool {
+    let is_ruled_out = comparison(scene)
+        .is_some_and(|it| it.may_be_needless() || it.is_complete() && best_index(it).is_none());
+    plan(scene).is_some() && !is_ruled_out && !is_applying(scene)
+}
+
+#[must_use]
+pub fn next(scene: &Scene<'_>) -> Next {
+    let lab = &scene.active.view.lab;
+    let refuse = |id| Next::Refuse(scene.context.text(id));
+    if plan(scene).is_none() {
+        return refuse(if lab.plan().is_some() {
+            "dashboard-no-fixes"
+        } else {
+            "dashboard-fix-needs-failure"
+        });
+    }
+
+    match comparison(scene) {
+        _ if lab.is_skipping() => Next::Wait,
+        None => Next::Skip,
+        Some(comparison) => match (comparison.conclusion(), best_index(comparison)) {
+            (None, _) => Next::Wait,
+            (_, Some(index)) => Next::Apply(index),
+            (Some(Conclusion::Harmless), _) => refuse("dashboard-fix-needless"),
+            _ => refuse("dashboard-no-fix-helps"),
+        },
+    }
+}
+
+pub(super) fn is_applying(scene: &Scene<'_>) -> bool {
+    scene.active.view.lab.is_repairing()
+}
+
+pub(super) fn refusal<'a>(scene: &Scene<'a>) -> Option<&'a str> {
+    scene.active.view.lab.refusal()
+}
+
+/// The line below the chart: what the timeline does next, or the best tested fix.
+#[must_use]
+pub fn hint(scene: &Scene<'_>) -> Option<(String, Meaning)> {
+    let context = &scene.context;
+    if scene.active.view.dashboard.fixes.is_wanted {
+        return Some((context.text("dashboard-testing-fixes"), Meaning::Busy));
+    }
+
+    let by_user = Episode::of(scene).and_then(|episode| episode.step());
+    let tested = plan(scene).zip(comparison(scene).and_then(Comparison::conclusion));
+    if let Some((plan, conclusion)) =
+        tested.filter(|_| by_user.is_some_and(|it| it.failure().is_some()))
+        && let Some(fix) = recommended(conclusion)
+    {
+        let id = match conclusion {
+            Conclusion::Prevents(_) | Conclusion::Shields(_) => "dashboard-prevent-it",
+            _ => "dashboard-best-fix",
+        };
+        let title = plan.fill(context.locale.read(&fix.title));
+        return Some((context.sentence(id, &[("fix", &title)]), Meaning::Accent));
+    }
+
+    let timeline = scene.active.view.lab.programme().filter(|it| !it.items.is_empty())?;
+    let due = |item: &podlab_lab::Item| timeline.started_at + item.cue.at;
+    if let Some(item) = timeline.items.iter().find(|item| due(item) > scene.now()) {
+        let left =
+            duration(due(item).since(scene.now()) + podlab_engine::SimDuration::from_millis(999));
+        let title = results::title(context.locale, timeline, item);
+        return Some((
+            context.sentence(
+                "dashboard-next-entry",
+                &[("time", &left), ("title", &super::one_line(&title))],
+            ),
+            Meaning::Accent,
+        ));
+    }
+
+    let verdict = results::conclusion(context.locale, timeline).filter(|_| timeline.is_over());
+    match verdict {
+        Some(verdict) => Some((
+            context.sentence("dashboard-timeline-ended", &[("verdict", &verdict.text)]),
+            verdict.meaning,
+        )),
+        None if timeline.is_over() => {
+            Some((context.sentence("dashboard-timeline-ended", &[("verdict", "")]), Meaning::Muted))
+        }
+        None => None,
+    }
+}

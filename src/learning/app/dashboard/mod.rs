@@ -1,0 +1,115 @@
+//! The dashboard: select an object, break it, and see what happens. It is the screen of the lab,
+//! the sandboxes and the experiments. The terminal, the web app and the plain mode only draw it.
+//!
+//! ```text
+//! picture ─► scene ─► actions, repair ─► LabCommand ─► a script in the journal
+//!              │                                              │
+//!              └────► problems ─┬─► report ─► chart           ▼
+//!   the monitor ────► episode ──┘                     the monitor's steps and recording
+//! ```
+//!
+//! | module | its job |
+//! |---|---|
+//! | [`scene`] | the picture of the cluster, with the selected object and the countdowns |
+//! | [`actions`] `scaling` [`repair`] | what the keys `1` to `4`, `+`, `-` and `0` do to the selection |
+//! | [`keys`] | which key stands for which [`Command`], and the keys that the footer and the help offer |
+//! | [`panel`] [`echo`] | the name, the key facts and the log of the selection; the command behind an action |
+//! | `episode` `problems` | what the user did last, and what is wrong now |
+//! | `headline` `masters` `outcome` | a problem, the control plane and a finished episode in words |
+//! | [`report`] [`chart`] | the headline that is shown, and its lanes over time |
+//! | [`fixes`] [`prevent`] | tests fixes in the background, and compares them |
+//! | [`palette`] | everything that can be searched with `/` |
+//! | [`timeline`] | the events of the whole session |
+
+pub mod actions;
+pub mod chart;
+pub mod echo;
+mod episode;
+pub mod fixes;
+mod headline;
+pub mod keys;
+mod masters;
+mod outcome;
+pub mod palette;
+pub mod panel;
+pub mod prevent;
+mod problems;
+pub mod repair;
+pub mod report;
+mod scaling;
+pub mod scene;
+pub mod timeline;
+
+use podlab_engine::SimDuration;
+use podlab_model::ObjectKey;
+
+use crate::state::active_session::ActiveSession;
+use crate::state::preferences::Keyboard;
+
+/// What the user can ask of the dashboard, by a key, a click or a line of the plain mode.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Command {
+    Select(ObjectKey),
+    /// The action of the selected object that has this number.
+    Numbered(usize),
+    Scale {
+        is_up: bool,
+    },
+    /// A failure by its name: on the selected object if it `is_aimed`, or else on the likeliest.
+    Inject {
+        failure: String,
+        is_aimed: bool,
+    },
+    Repair,
+    /// Apply a tested fix, and inject the same failure again.
+    Fix,
+    Inspect,
+    Search,
+    PreviousEvent,
+    NextEvent,
+    Save,
+    /// Ask whether to quit or to go home.
+    Leave,
+}
+
+/// What the app remembers about the dashboard of a session.
+#[derive(Default)]
+pub struct Dashboard {
+    /// `None` until the user selects something or acts.
+    pub selection: Option<Selection>,
+    pub fixes: fixes::Fixes,
+    reports: report::Cache,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Selection {
+    key: ObjectKey,
+    /// The workload of a Pod. The selection moves to its newest Pod when this one is gone.
+    owner: Option<ObjectKey>,
+    /// How many steps the user had taken when selecting it.
+    steps: usize,
+}
+
+/// Scripted keys were written for the lesson layout, and keep it.
+#[must_use]
+pub fn is_shown(active: &ActiveSession) -> bool {
+    let preferences = active.view.preferences;
+    preferences.keyboard != Keyboard::Script
+        && preferences.page.is_none()
+        && active.session.lesson().is_sandbox()
+}
+
+/// `12s` or `4m50s`, as Kubernetes writes a duration, rounded down.
+fn duration(span: SimDuration) -> String {
+    let seconds = span.as_secs();
+    match (seconds / 60, seconds % 60) {
+        (0, seconds) => format!("{seconds}s"),
+        (minutes, 0) => format!("{minutes}m"),
+        (minutes, seconds) => format!("{minutes}m{seconds}s"),
+    }
+}
+
+/// Text from the cluster as one line, without anything that a terminal would interpret.
+fn one_line(text: &str) -> String {
+    text.trim().replace(char::is_control, " ")
+}

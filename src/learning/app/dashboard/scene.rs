@@ -1,0 +1,259 @@
+//! The picture of the cluster at the viewed instant, with the selected object.
+
+use podlab_cluster::Cluster;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::Step;
+use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
+use podlab_lab::timers::{self, Timer, TimerKind};
+use podlab_model::{Kind, ObjectKey, Pod};
+use podlab_picture::claim::Claim;
+use podlab_picture::control_plane::{Duty, Machine};
+use podlab_picture::lane::Lane;
+use podlab_picture::pod::PodCard;
+use podlab_picture::quota::Quota;
+use podlab_picture::service::Service;
+use podlab_picture::workload::Workload;
+use podlab_picture::{Mark, Options, Picture};
+use podlab_scenario::failure::workload_of;
+
+use super::{Selection, duration};
+use crate::context::Context;
+use crate::picture::ink::Ink;
+use crate::picture::look::Look;
+use crate::picture::phrase::Phrase;
+use crate::picture::scene;
+use crate::state::active_session::ActiveSession;
+
+pub struct Scene<'a> {
+    pub context: Context<'a>,
+    pub active: &'a ActiveSession,
+    pub cluster: &'a Cluster,
+    pub picture: Picture,
+    /// `None` in a cluster without any object or machine.
+    pub selected: Option<ObjectKey>,
+}
+
+/// The kinds of object that have different actions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Pod,
+    Workload,
+    Service,
+    Claim,
+    Master,
+    Node,
+    Quota,
+    Other,
+}
+
+impl<'a> Scene<'a> {
+    /// `None` without a session.
+    #[must_use]
+    pub fn of(context: &Context<'a>) -> Option<Self> {
+        let active = context.active?;
+        let selection = active.view.dashboard.selection.as_ref();
+
+        // A machine would open the system namespaces, whose Pods it runs.
+        let named = selection.into_iter().flat_map(|it| [&it.key].into_iter().chain(&it.owner));
+        let kept = named.filter(|key| key.kind != Kind::Node).cloned().collect();
+        let mut options = Options { kept, ..Options::default() };
+        let picture = scene::picture(context, &active.session, &mut options, None);
+
+        let cluster = active.session.cluster();
+        let mut scene = Self { context: *context, active, cluster, picture, selected: None };
+        scene.selected = selection.and_then(|it| scene.follow(it)).or_else(|| scene.first_object());
+        Some(scene)
+    }
+
+    /// What to remember when the user selects an object.
+    #[must_use]
+    pub fn selection_of(&self, key: &ObjectKey) -> Selection {
+        let object = self.cluster.object(key);
+        let owner = object.as_ref().and_then(|it| it.get::<Pod>()).map(|pod| workload_of(pod));
+        let steps = self.active.view.lab.monitor.steps().len();
+        Selection { key: key.clone(), owner: owner.filter(|owner| owner != key), steps }
+    }
+
+    fn follow(&self, selection: &Selection) -> Option<ObjectKey> {
+        let key = &selection.key;
+        if self.cluster.object(key).is_some()
+            || self.master(key).is_some()
+            || self.claim(key).is_some()
+        {
+            return Some(key.clone());
+        }
+
+        let workload = self.workload(selection.owner.as_ref()?)?;
+        let staying = workload.pods.iter().filter(|pod| pod.mark != Mark::Terminating);
+        let newest = staying.max_by_key(|pod| pod.placed_at.unwrap_or(self.picture.now));
+        Some(newest.map_or(&workload.id, |pod| &pod.id).0.clone())
+    }
+
+    /// The picture starts with the workload that clients reach.
+    fn first_object(&self) -> Option<ObjectKey> {
+        let bands = self.picture.bands.iter().filter(|band| !band.is_system);
+        match bands.flat_map(|band| band.workloads()).next() {
+            Some(workload) => {
+                let leftmost =
+                    workload.pods.iter().min_by_key(|pod| pod.lane.unwrap_or(usize::MAX));
+                Some(leftmost.map_or(&workload.id, |pod| &pod.id).0.clone())
+            }
+            None => self.picture.lanes.first().map(|lane| lane.node.0.clone()),
+        }
+    }
+
+    #[must_use]
+    pub fn look(&self) -> Look<'a> {
+        scene::look(&self.context, &self.active.session)
+    }
+
+    #[must_use]
+    pub fn role(&self, key: &ObjectKey) -> Role {
+        match key.kind {
+            Kind::Pod => Role::Pod,
+            Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet => {
+                Role::Workload
+            }
+            Kind::Service => Role::Service,
+            Kind::PersistentVolumeClaim => Role::Claim,
+            Kind::ResourceQuota => Role::Quota,
+            Kind::Node if self.master(key).is_some() => Role::Master,
+            Kind::Node => Role::Node,
+            _ => Role::Other,
+        }
+    }
+
+    /// The workload with this key, or the one that has this Pod or PVC.
+    #[must_use]
+    pub fn workload(&self, key: &ObjectKey) -> Option<&Workload> {
+        self.picture.workloads().find(|workload| {
+            workload.id.0 == *key
+                || workload.pods.iter().any(|pod| pod.id.0 == *key)
+                || workload.claims.iter().any(|claim| claim.id.0 == *key)
+        })
+    }
+
+    pub(super) fn pod(&self, key: &ObjectKey) -> Option<&PodCard> {
+        self.picture.pods().find(|pod| pod.id.0 == *key)
+    }
+
+    pub(super) fn service(&self, key: &ObjectKey) -> Option<&Service> {
+        self.picture.services().find(|service| service.id.0 == *key)
+    }
+
+    pub(super) fn claims(&self) -> impl Iterator<Item = &Claim> {
+        let spare = self.picture.bands.iter().flat_map(|band| &band.spare_claims);
+        self.picture.workloads().flat_map(|workload| &workload.claims).chain(spare)
+    }
+
+    pub(super) fn claim(&self, key: &ObjectKey) -> Option<&Claim> {
+        self.claims().find(|claim| claim.id.0 == *key)
+    }
+
+    pub(super) fn quotas(&self) -> impl Iterator<Item = &Quota> {
+        self.picture.bands.iter().flat_map(|band| &band.quotas)
+    }
+
+    pub(super) fn quota(&self, key: &ObjectKey) -> Option<&Quota> {
+        self.quotas().find(|quota| quota.id.0 == *key)
+    }
+
+    pub(super) fn master(&self, key: &ObjectKey) -> Option<&Machine> {
+        let mut machines = self.picture.control_plane.iter().flat_map(|plane| &plane.machines);
+        machines.find(|machine| key.kind == Kind::Node && machine.name == key.name)
+    }
+
+    pub(super) fn lane(&self, key: &ObjectKey) -> Option<&Lane> {
+        self.picture.lanes.iter().find(|lane| lane.node.0 == *key)
+    }
+
+    /// Whether a machine is powered off or disconnected.
+    #[must_use]
+    pub fn is_silent(&self, machine: &str) -> bool {
+        !self.cluster.is_on(machine) || self.cluster.is_partitioned(machine)
+    }
+
+    #[must_use]
+    pub fn now(&self) -> SimTime {
+        self.picture.now
+    }
+
+    /// From `from` up to and including the viewed instant.
+    pub(super) fn period_since(&self, from: SimTime) -> Period {
+        Period { from, to: self.now().max(from) + SimDuration::from_micros(1) }
+    }
+
+    /// The user's steps up to the viewed instant.
+    #[must_use]
+    pub fn steps(&self) -> &'a [Step] {
+        let steps = self.active.view.lab.monitor.steps();
+        &steps[..steps.partition_point(|step| step.at <= self.now())]
+    }
+
+    pub(super) fn recording(&self) -> Option<&'a Recording> {
+        self.active.view.lab.monitor.recording()
+    }
+
+    pub(super) fn lane_of(&self, subject: &Subject) -> Option<LaneId> {
+        self.recording()?.find(subject)
+    }
+
+    /// The recorded state at the viewed instant.
+    pub(super) fn state_of(&self, subject: &Subject) -> Option<&'a State> {
+        let lane = &self.recording()?[self.lane_of(subject)?];
+        Some(lane.state_before(self.period_since(SimTime::ZERO).to))
+    }
+
+    /// When the recorded state last changed; zero if it never did.
+    pub(super) fn changed_at(&self, subject: &Subject) -> SimTime {
+        let lane = self.recording().zip(self.lane_of(subject)).map(|(all, id)| &all[id]);
+        let changes = lane.into_iter().flat_map(|lane| lane.spans.iter().skip(1));
+        changes.map(|span| span.from).rfind(|at| *at <= self.now()).unwrap_or(SimTime::ZERO)
+    }
+
+    /// What a Pod or a machine is waiting for, such as `SIGKILL in 12s`.
+    #[must_use]
+    pub fn countdown(&self, key: &ObjectKey) -> Option<Phrase> {
+        let timer = self.timer(key)?;
+        let left = duration(SimDuration::from_secs(timer.seconds_left(self.now())?));
+        let id = match timer.kind {
+            TimerKind::Sigkill => "dashboard-timer-sigkill",
+            TimerKind::Restart => "dashboard-timer-restart",
+            TimerKind::Eviction => "dashboard-timer-eviction",
+            TimerKind::NotReady => "dashboard-timer-not-ready",
+            TimerKind::Lease => "dashboard-timer-lease",
+        };
+        let say = |id: &str| Ink::Busy.say(self.context.sentence(id, &[("time", &left)]));
+        Some(say(id).or(say(&format!("{id}-short"))))
+    }
+
+    pub(super) fn timer(&self, key: &ObjectKey) -> Option<Timer> {
+        if let Some(master) = self.master(key) {
+            let expiries = master.parts.iter().filter_map(|duty| match duty {
+                Duty::StaleLease { until, .. } => Some(*until),
+                _ => None,
+            });
+            return Some(Timer { kind: TimerKind::Lease, ends_at: expiries.max()? });
+        }
+        match key.kind {
+            Kind::Pod => timers::of_pod(self.cluster, key),
+            Kind::Node => timers::of_node(self.cluster, &key.name),
+            _ => None,
+        }
+    }
+
+    /// `web…78q8t`. A name without an ellipsis works in kubectl.
+    pub(super) fn pod_name(&self, pod: &ObjectKey, workload: &ObjectKey) -> String {
+        match pod.name.rsplit_once('-') {
+            Some((_, suffix)) if workload.kind == Kind::Deployment => {
+                format!("{}{}{suffix}", workload.name, self.context.symbols.ellipsis())
+            }
+            _ => pod.name.to_string(),
+        }
+    }
+}
+
+#[must_use]
+pub fn node_key(name: &str) -> ObjectKey {
+    ObjectKey::new(Kind::Node, "", name)
+}
