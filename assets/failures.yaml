@@ -806,7 +806,17 @@
       en: a StorageClass of that name
       zh-Hant: 同名的 StorageClass
       zh-Hans: 同名的 StorageClass
-    run: [{apply: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: turbo}, provisioner: "${provisioner}"}}]
+    run: [&turbo {apply: {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: turbo}, provisioner: "${provisioner}"}}]
+  - title:
+      en: that StorageClass and one replica
+      zh-Hant: 該 StorageClass 加上單一副本
+      zh-Hans: 该 StorageClass 加上单个副本
+    say:
+      en: A ReadWriteOnce volume attaches to only one node, so replicas on other nodes could not start.
+      zh-Hant: ReadWriteOnce 磁碟區只能掛接到一個節點，所以其他節點上的副本無法啟動。
+      zh-Hans: ReadWriteOnce 卷只能挂接到一个节点，所以其他节点上的副本无法启动。
+    needs: [scalable]
+    run: [*turbo, {spec: {replicas: 1}}]
   - *rollback
   lesson: claims
 

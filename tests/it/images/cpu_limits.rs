@@ -2,7 +2,6 @@
 
 use insta::assert_snapshot;
 use podlab::cluster::Cluster;
-use podlab_scenario::{Run, catalog};
 
 use crate::harness::{slow, wait};
 use crate::workstation::{empty_sandbox, run, sh};
@@ -28,9 +27,9 @@ fn play(script: &str) -> String {
     run(&format!("{TOOLS}{script}"))
 }
 
-/// The lab, one minute after `web` has got this limit.
+/// The naive shop, one minute after `web` has got this limit.
 fn lab_with_limit(limit: &str) -> Cluster {
-    let mut lab = Run::open(catalog::lab().unwrap(), 1).unwrap().cluster().clone();
+    let mut lab = crate::lab::naive_shop().cluster().clone();
     let script = format!(
         "k set resources deploy web --requests=cpu={limit} --limits=cpu={limit} > /dev/null; sleep 60"
     );

@@ -44,7 +44,12 @@ fn in_the_lab_each_protection_helps_or_does_not_as_its_text_says() {
     for Failure { name, .. } in failure::built_in() {
         let plan = plan(name, lab()).unwrap();
         let comparison = compare(lab(), Arc::clone(&plan));
-        assert!(!comparison.alternatives.is_empty(), "{name}");
+
+        // Three masters are the fix for these, and the lab has them.
+        let is_survived =
+            ["master-down", "leader-cut-off", "api-server-down", "etcd-slow"].contains(&&**name);
+        assert!(!comparison.baseline.harms.is_empty(), "{name} has no impact");
+        assert!(is_survived || comparison.best().is_some(), "{name} has no fix");
 
         for (alternative, effect) in comparison.alternatives.iter().zip(effects(&comparison)) {
             let title = plan.fill(alternative.protection.title.get(Language::English));

@@ -13,6 +13,8 @@ mod own_applications;
 mod questions;
 mod report_files;
 mod results;
+mod selection;
+mod shop;
 mod traffic_spike;
 mod warnings;
 
@@ -22,13 +24,47 @@ use podlab_app::lab::report::Report;
 use podlab_app::locale::Locale;
 use podlab_cluster::Cluster;
 use podlab_lab::Account;
+use podlab_model::{Meta, Pod};
 use podlab_scenario::failure::{self, Plan, PlanError};
 use podlab_scenario::{Language, Run, catalog};
 
+static LAB: LazyLock<Run> = LazyLock::new(|| Run::open(catalog::lab().unwrap(), 1).unwrap());
+
 fn lab() -> &'static Cluster {
-    static LAB: LazyLock<Cluster> =
-        LazyLock::new(|| Run::open(catalog::lab().unwrap(), 1).unwrap().cluster().clone());
-    &LAB
+    LAB.cluster()
+}
+
+fn lab_run() -> Run {
+    LAB.clone()
+}
+
+/// The shop of "Harden the shop": one web Pod without a probe, which gets every request.
+pub(crate) fn naive_shop() -> Run {
+    Run::open(catalog::find(catalog::HARDEN).unwrap().unwrap(), 1).unwrap()
+}
+
+/// Runs lines that all have to succeed.
+fn play(run: &mut Run, lines: &[&str]) {
+    let before = run.transcript().len();
+    run.run_all(&Vec::from_iter(lines.iter().map(|line| (*line).to_owned()))).unwrap();
+    for entry in &run.transcript()[before..] {
+        assert_eq!(entry.code, 0, "{entry:?}");
+    }
+}
+
+fn web_pods(cluster: &Cluster) -> Vec<Arc<Pod>> {
+    let mut pods = cluster.all::<Pod>();
+    pods.retain(|pod| pod.metadata.label("app") == Some("web"));
+    pods
+}
+
+fn requests_failed(cluster: &Cluster) -> u64 {
+    cluster.loads().iter().map(|load| load.total().lost()).sum()
+}
+
+fn plan_at(name: &str, cluster: &Cluster, target: &str) -> Arc<Plan> {
+    let failure = failure::built_in().iter().find(|failure| failure.name == name).unwrap();
+    Arc::new(Plan::new(failure, cluster, Some(target)).unwrap())
 }
 
 fn plan(name: &str, cluster: &Cluster) -> Result<Arc<Plan>, PlanError> {

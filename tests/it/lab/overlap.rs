@@ -1,13 +1,13 @@
 //! An account tells only what its own failure has caused, whatever else is broken.
 
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_lab::{Account, Comparison, Ending, LabError, Programme, Rehearsal};
+use podlab_scenario::catalog;
 use podlab_scenario::failure::{self, Plan};
-use podlab_scenario::{Run, catalog};
 
-use super::{kiosk, lab, open, told};
+use super::{kiosk, lab_run, naive_shop, open, play, told};
 use crate::harness::slow;
 
 /// Each failure, with the sentences that only it can cause.
@@ -26,9 +26,8 @@ fn plan(name: &str, cluster: &Cluster) -> Arc<Plan> {
 
 /// The lab 25 s after a failure. A master is then gone, but not yet missed by its controller.
 fn after(name: &str) -> Cluster {
-    static LAB: LazyLock<Run> = LazyLock::new(|| Run::open(catalog::lab().unwrap(), 1).unwrap());
     let target = if name == "master-down" { "" } else { "web" };
-    let mut run = LAB.clone();
+    let mut run = lab_run();
     run.run_all(&[format!("fault {name} {target}"), "wait 25s".to_owned()]).unwrap();
     run.cluster().clone()
 }
@@ -66,7 +65,7 @@ fn nothing_is_inherited_from(first: &str) {
             "no-endpoints" => 1_100..=1_300,
             _ => 0..=35,
         };
-        // These are the visitors of the pages. An order also needs the DNS, which runs on a master.
+        // These are the visitors of the pages.
         assert!(lost.contains(&account.clients[0].lost), "{context}");
 
         // Its cure brings back the cluster as the first failure has left it.
@@ -117,8 +116,10 @@ fn no_failure_inherits_from_a_dead_master() {
 #[slow]
 #[test]
 fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it() {
-    let [alone, second] =
-        [lab().clone(), after("pending")].map(|it| account("sigterm", &it).outcome);
+    // With two replicas, chance decides how many requests go to the deleted Pod.
+    let (healthy, mut broken) = (naive_shop(), naive_shop());
+    play(&mut broken, &["fault pending web", "wait 25s"]);
+    let [alone, second] = [healthy, broken].map(|run| account("sigterm", run.cluster()).outcome);
     assert!(
         alone.requests_lost.own > 20
             && alone.requests_lost.own.abs_diff(second.requests_lost.own) <= 5

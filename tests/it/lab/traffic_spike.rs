@@ -3,14 +3,15 @@
 use podlab_engine::SimDuration;
 use podlab_lab::Rehearsal;
 
-use super::{lab, plan};
+use super::{naive_shop, plan};
 use crate::harness::slow;
 
 #[slow]
 #[test]
 fn four_in_ten_visitors_fail_whenever_the_crowd_comes() {
+    let shop = naive_shop();
     let lost = [0, 11, 23, 34, 46, 3_070].map(|millis| {
-        let mut cluster = lab().clone();
+        let mut cluster = shop.cluster().clone();
         cluster.run_until(cluster.now() + SimDuration::from_millis(millis));
         let plan = plan("traffic-spike", &cluster).unwrap();
         Rehearsal::new(&cluster, &plan).finish().unwrap().clients[0].lost

@@ -1,7 +1,7 @@
 //! *Why* names a CPU limit where it costs time, and nowhere else.
 
 use insta::assert_snapshot;
-use podlab_scenario::{Run, catalog};
+use podlab_scenario::Run;
 
 use super::{ask, sandbox, sh};
 use crate::harness::slow;
@@ -27,7 +27,7 @@ const CROWD: &str = r#"ip=$(k get pod shop -o 'jsonpath={.status.podIP}')
 #[slow]
 #[test]
 fn in_the_lab_a_limit_is_the_cause_of_refused_and_of_lost_requests() {
-    let mut lab = Run::open(catalog::lab().unwrap(), 1).unwrap();
+    let mut lab = crate::lab::naive_shop();
     let mut visitors = |limit: &str, seconds: u32| {
         let script = format!(
             "k set resources deploy web --requests=cpu=10m --limits=cpu={limit}; sleep {seconds}"

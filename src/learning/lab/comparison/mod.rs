@@ -317,7 +317,12 @@ pub(crate) fn cost_to_compare<'o>(
     reference: &[Outcome],
     mut all: impl Iterator<Item = &'o Outcome>,
 ) -> Cost {
-    let has_losses = all.any(|it| it.requests_lost.own > 0);
+    // Where a probe holds a bad release back, a fix is judged by whether it ends that. The requests
+    // that its rollout fails are those that any rollout does, and are shown beside the time.
+    let is_held_back =
+        reference.iter().all(|outcome| lasts(outcome) && outcome.requests_lost.own == 0);
+    let has_losses =
+        all.any(|outcome| outcome.requests_lost.own > 0 && (!is_held_back || lasts(outcome)));
     match wanted {
         Cost::Requests if reference.iter().all(|it| it.has(&HarmKind::CommandFailed)) => {
             Cost::Check
