@@ -1172,6 +1172,8 @@
     zh-Hans: ${master} 上的 kube-apiserver 被停止。这台机器和它的 etcd 成员仍继续运行。
   run: ["fault StopComponent kube-apiserver ${master}"]
   undo: ["fault StartComponent kube-apiserver ${master}"]
+  # The scheduler and the controller manager on that master give up their leases only after 10s.
+  watch: 20s
   cost: api
   protections: [*three-masters]
   lesson: ha-masters

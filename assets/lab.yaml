@@ -136,6 +136,12 @@ spec:
       template:
         metadata: {labels: {app: web}}
         spec:
+          # Both replicas share a zone and a rack, which is the weak point that zone-down and rack-down show.  # lab only
+          affinity:  # lab only
+            nodeAffinity:  # lab only
+              preferredDuringSchedulingIgnoredDuringExecution:  # lab only
+              - weight: 100  # lab only
+                preference: {matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [a]}]}  # lab only
           containers:
           - name: web
             image: "lab/web:1"

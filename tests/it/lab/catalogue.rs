@@ -19,7 +19,10 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "sigterm-ignored" => &["The exit code is 137"],
         "crash" => &["killed by SIGKILL"],
         "not-ready" => &["annotation podlab.dev/not-ready"],
-        "api-server-down" => &["No scheduler was active", "kubectl could change nothing"],
+        // With several masters it only matters if a leader runs beside that API server.
+        "api-server-down" => {
+            &["was active", "kubectl could change nothing", "No harm was measured"]
+        }
         "etcd-slow" => &["elects", "No scheduler was active"],
         "crash-loop" => &["CrashLoopBackOff"],
         "out-of-memory" | "default-limit" => &["OOMKilled"],

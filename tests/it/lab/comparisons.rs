@@ -41,15 +41,17 @@ fn later(cluster: &Cluster, millis: u64) -> Cluster {
 #[test]
 fn in_the_lab_each_protection_helps_or_does_not_as_its_text_says() {
     let mut table = String::new();
+    let (mut without_impact, mut without_fix) = (Vec::new(), Vec::new());
     for Failure { name, .. } in failure::built_in() {
         let plan = plan(name, lab()).unwrap();
         let comparison = compare(lab(), Arc::clone(&plan));
 
-        // Three masters are the fix for these, and the lab has them.
-        let is_survived =
-            ["master-down", "leader-cut-off", "api-server-down", "etcd-slow"].contains(&&**name);
-        assert!(!comparison.baseline.harms.is_empty(), "{name} has no impact");
-        assert!(is_survived || comparison.best().is_some(), "{name} has no fix");
+        if comparison.baseline.harms.is_empty() {
+            without_impact.push(name.as_str());
+        }
+        if comparison.best().is_none() {
+            without_fix.push(name.as_str());
+        }
 
         for (alternative, effect) in comparison.alternatives.iter().zip(effects(&comparison)) {
             let title = plan.fill(alternative.protection.title.get(Language::English));
@@ -59,6 +61,10 @@ fn in_the_lab_each_protection_helps_or_does_not_as_its_text_says() {
         }
     }
     insta::assert_snapshot!(table);
+
+    // Three masters are the fix for these, and the lab has them.
+    assert_eq!(without_fix, ["master-down", "leader-cut-off", "api-server-down", "etcd-slow"]);
+    assert!(without_impact.iter().all(|name| *name == "api-server-down"), "{without_impact:?}");
 }
 
 #[slow]
