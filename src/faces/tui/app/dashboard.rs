@@ -255,7 +255,10 @@ fn ask_for_fix(ui: &mut Ui) {
     }
     // The user may have changed the value of the chosen fix.
     let has_chosen = ui.active.as_ref().is_some_and(|it| it.view().lab.protection.is_some());
-    if has_chosen && with_scene(ui, prevent::chosen).flatten().is_some() {
+    if has_chosen
+        && ui.stack.view() == View::Prevent
+        && with_scene(ui, prevent::chosen).flatten().is_some()
+    {
         return lab::execute(ui, LabCommand::ApplyProtection);
     }
 

@@ -31,7 +31,7 @@ pub(crate) struct Notifier {
 }
 
 impl Notifier {
-    pub(super) fn shown(&self) -> Option<&Notification> {
+    pub(crate) fn shown(&self) -> Option<&Notification> {
         self.shown.as_ref()
     }
 

@@ -29,7 +29,7 @@ impl ScreenStack {
         &self.screens
     }
 
-    pub(super) fn front(&self) -> &dyn Screen {
+    pub(crate) fn front(&self) -> &dyn Screen {
         self.screens.last().expect("home is always open").as_ref()
     }
 

@@ -258,7 +258,7 @@ impl Ui {
     }
 
     /// Applies the default of all screens, whichever is in front.
-    pub(super) fn dispatch_to_app(&mut self, action: &Action) {
+    pub(crate) fn dispatch_to_app(&mut self, action: &Action) {
         if *action == Action::Reference {
             super::reference::toggle(self);
         } else if !self.refuses(action)

@@ -7,7 +7,7 @@ use podlab_app::state::terminals::Terminals;
 use podlab_scenario::{Language, Size, catalog, load};
 use podlab_session::Session;
 
-use super::learner::Learner;
+use super::learner::{Learner, lesson_like};
 use super::{SANDBOX, SMALL, app, plain};
 use crate::screen::Screen;
 use crate::screen::class::message::MessageLine;
@@ -20,6 +20,11 @@ use crate::screen::ui_command::EditTarget;
 static HALL: LazyLock<Session> = LazyLock::new(|| {
     let lesson = catalog::find("pdu-gone").unwrap().unwrap();
     Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap()
+});
+static LESSON: LazyLock<Session> = LazyLock::new(|| {
+    let mut session = Session::open(lesson_like("sandbox"), 1).unwrap();
+    session.run_for(podlab_engine::SimDuration::from_secs(10));
+    session
 });
 static EXAM: LazyLock<Session> = LazyLock::new(|| {
     let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml"));
@@ -47,7 +52,7 @@ fn under(session: Option<&Session>, screen: impl Screen + 'static) -> Learner {
 /// A learner at this screen, and how many others lie between it and the shell.
 fn opened(screen: ScreenName) -> (Learner, usize) {
     use ScreenName as S;
-    let sandbox = Some(&*SANDBOX);
+    let (lesson, sandbox) = (Some(&*LESSON), Some(&*SANDBOX));
     let (keys, between) = match screen {
         S::Home => return (after(None, ""), 0),
         S::Roster => return (under(None, Roster::default()), 0),
@@ -55,16 +60,21 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Hall => return (after(Some(&HALL), "? 2"), 0),
         S::Rack => return (after(Some(&HALL), "? 2 ? right enter"), 0),
         S::Server => return (after(Some(&HALL), "? 2 ? right enter enter"), 1),
-        S::Message => return (under(sandbox, MessageLine::new("Ada".into())), 0),
+        S::Dashboard => return (after(sandbox, ""), 0),
+        S::Timeline => return (after(sandbox, "tab"), 0),
+        S::Prevent => return (after(sandbox, "tab tab"), 0),
+        S::Views => return (after(sandbox, "tab tab tab tab"), 0),
+        S::Inspector => return (after(sandbox, "enter"), 0),
+        S::Message => return (under(lesson, MessageLine::new("Ada".into())), 0),
         S::Editor => {
-            return (under(sandbox, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
+            return (under(lesson, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
         }
         S::SearchMenu => {
-            return (under(sandbox, Menu::new("Tea".into(), Vec::new()).with_search(None)), 0);
+            return (under(lesson, Menu::new("Tea".into(), Vec::new()).with_search(None)), 0);
         }
         S::Consent => {
             let question = Question::new("Tea".into(), "Now?".into(), vec!["Yes".into()]);
-            return (under(sandbox, Consent::new(&question)), 0);
+            return (under(lesson, Consent::new(&question)), 0);
         }
         S::Lesson | S::Prompt => ("", 0),
         S::Topology => ("? 2", 0),
@@ -102,7 +112,7 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Command => ("? :", 0),
         S::Filter => ("? 3 /", 1),
     };
-    (after(sandbox, keys), between)
+    (after(lesson, keys), between)
 }
 
 fn is_open(learner: &Learner, screen: ScreenName) -> bool {
@@ -121,7 +131,7 @@ fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
         assert!(is_open(&learner, screen), "{screen:?}\n{}", learner.screen());
 
         let shown = learner.press(&format!("{} '{line}'", "esc ".repeat(1 + between)));
-        let is_base = matches!(screen, S::Lesson | S::Tasks | S::Prompt);
+        let is_base = matches!(screen, S::Lesson | S::Dashboard | S::Tasks | S::Prompt);
         assert_eq!(is_open(&learner, screen), is_base, "{screen:?}\n{shown}");
 
         let terminal = learner.app.ui.active.as_ref().unwrap().terminal();

@@ -1,4 +1,4 @@
-//! The lab as a learner plays it.
+//! The list of failures and their accounts, as a learner uses them in a lesson.
 
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
@@ -50,7 +50,7 @@ fn from_home_a_pod_is_pending_after_two_keys() {
 #[test]
 fn a_failure_that_is_typed_at_the_prompt_is_found_in_the_list() {
     for line in ["break pending", "podlab break pending", "pending", "break"] {
-        let mut learner = Learner::at("lab", LARGE);
+        let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("'{line}' enter enter"));
         learner.wait(SimDuration::from_secs(1));
         assert_says(&mut learner, "stays Pending: 0/6 nodes are available");
@@ -64,7 +64,7 @@ fn a_typed_failure_strikes_the_target_that_follows_its_name() {
         ("sigterm worker", "A Pod of worker is deleted."),
         ("podlab break node-down node-3", "node-3 loses power."),
     ] {
-        let mut learner = Learner::at("lab", LARGE);
+        let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("'{line}' enter enter"));
         learner.wait(SimDuration::from_secs(1));
         assert_says(&mut learner, expected);
@@ -74,7 +74,7 @@ fn a_typed_failure_strikes_the_target_that_follows_its_name() {
 #[test]
 fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
     for keys in ["'fault NodeDown node-2' enter", "'break node-down' enter enter"] {
-        let mut learner = Learner::at("lab", LARGE);
+        let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("wait:5s {keys} wait:5s"));
         learner.click("Requests");
         // A named failure has its lanes above the chart of requests.
@@ -87,7 +87,7 @@ fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
 
 #[test]
 fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.press("'for n in 1 2; do echo round-$n' enter 'break' enter 'done' enter");
     learner.run("podlab play sigterm");
 
@@ -98,7 +98,7 @@ fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
 
 #[test]
 fn a_cure_that_does_not_help_leaves_the_repair() {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.press("? x enter");
     skip_to_the_end(&mut learner);
 
@@ -117,7 +117,7 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
 
 #[test]
 fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.press("? x down enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Visitors lost");
@@ -134,7 +134,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
 
 #[test]
 fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.wait(SimDuration::from_secs(2));
     learner.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
     learner.wait(SimDuration::from_secs(3));
@@ -149,7 +149,7 @@ fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
 
 #[test]
 fn undoing_the_first_of_two_failures_leaves_neither() {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     for line in ["fault pending", "sleep 3", "fault image-pull", "sleep 3"] {
         learner.run(line);
     }
@@ -162,7 +162,7 @@ fn undoing_the_first_of_two_failures_leaves_neither() {
 
 #[test]
 fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
-    let mut learner = Learner::at("sandbox", LARGE);
+    let mut learner = Learner::in_lesson_like("sandbox", LARGE);
     learner.press("? x z z z");
     assert_says(&mut learner, "No failure matches \"zzz\".");
 
@@ -196,7 +196,7 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         ("enter", "This was repaired first: A Pod stays Pending.", false),
         ("tab", "Already broken before: The rollout of deployment/web", true),
     ] {
-        let mut learner = Learner::at("lab", LARGE);
+        let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press("? x enter wait:3s ? x 'sigterm'");
         assert_says(&mut learner, "This is repaired first: A Pod stays Pending.");
 

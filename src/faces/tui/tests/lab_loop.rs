@@ -12,7 +12,7 @@ use super::learner::Learner;
 
 /// A learner who has caused a failure, and read its account to the end.
 fn after(failure: &str) -> Learner {
-    let mut learner = Learner::at("lab", LARGE);
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.press(&format!("'break {failure}' enter enter"));
     skip_to_the_end(&mut learner);
     learner

@@ -42,9 +42,19 @@ pub(super) struct Panes {
     pub(super) shell: String,
 }
 
+pub(super) fn lesson_like(sandbox: &str) -> Arc<Scenario> {
+    let text = catalog::text_of(sandbox).unwrap().replace("track: sandbox", "track: failures");
+    podlab_scenario::load("lesson.yaml", &text).unwrap().into()
+}
+
 impl Learner {
     pub(super) fn at(lesson: &str, size: (u16, u16)) -> Self {
         Self::of(catalog::find(lesson).unwrap().unwrap(), size)
+    }
+
+    /// A lesson with the cluster of this sandbox. It has a story where the sandbox has the dashboard.
+    pub(super) fn in_lesson_like(sandbox: &str, size: (u16, u16)) -> Self {
+        Self::of(lesson_like(sandbox), size)
     }
 
     pub(super) fn of(scenario: Arc<Scenario>, size: (u16, u16)) -> Self {

@@ -105,7 +105,7 @@ fn a_config_map_is_drawn_before_a_pod_uses_it_and_during_a_question() {
 
 #[test]
 fn the_target_of_a_failure_shows_its_pods_even_between_narrow_lanes() {
-    let mut learner = Learner::at("lab", SMALL);
+    let mut learner = Learner::in_lesson_like("lab", SMALL);
     learner.press("? x wait:1s 'pending' enter wait:5s");
     for size in [SMALL_PANE, Size::new(39, 14)] {
         assert_drawn(&learner, size, &["visitors", "Pending", "no room"], &["pvc"]);

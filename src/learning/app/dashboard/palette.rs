@@ -4,6 +4,7 @@
 use podlab_cluster::Fault;
 use podlab_engine::Sort;
 use podlab_model::Kind;
+use podlab_scenario::catalog;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Failure, Group, Target};
 
@@ -27,6 +28,8 @@ pub enum Choice {
     /// Choose among the targets of the fault with this caption.
     Targets(&'static str),
     Restart,
+    /// Open the scenario with this name.
+    Visit(&'static str),
 }
 
 impl Entry {
@@ -178,6 +181,8 @@ fn commands(scene: &Scene<'_>) -> Vec<Entry> {
     let lab = &scene.active.view.lab;
     let has_run = lab.follower.runs().last_plan().is_some() || lab.programme().is_some();
     let lesson = crate::lab::account::lesson(&scene.context, scene.active);
+    let is_in_lab = scene.active.session.scenario().name() == catalog::LAB;
+    let can_leave = scene.context.class.is_none() && !scene.active.view.is_only_lesson;
     let all = [
         ("dashboard-palette-speed", Choice::Action(Action::Speeds), true),
         ("dashboard-palette-save", Choice::Action(Action::Dashboard(Command::Save)), true),
@@ -189,6 +194,7 @@ fn commands(scene: &Scene<'_>) -> Vec<Entry> {
             draft::is_editable(&scene.context),
         ),
         ("dashboard-palette-lesson", Choice::Action(Action::OpenLesson), lesson.is_some()),
+        ("board-home", Choice::Visit(catalog::HARDEN), is_in_lab && can_leave),
         ("dashboard-palette-reference", Choice::Action(Action::Reference), true),
         ("dashboard-palette-language", Choice::Action(Action::Language), true),
         ("dashboard-palette-restart", Choice::Restart, true),

@@ -13,8 +13,9 @@ use crate::tab::Tab;
 pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
     if context.active.is_some_and(crate::dashboard::is_shown) {
         let hall = context.hall().map(|_| Tab::Hall);
-        let others = [Tab::Timeline, Tab::Prevent, Tab::Events, Tab::More];
-        return [Tab::Cluster].into_iter().chain(hall).chain(others).collect();
+        let others = [Tab::Cluster, Tab::Timeline, Tab::Prevent, Tab::Events, Tab::More];
+        // The hall uses the tab key for its layers, so it comes last.
+        return others.into_iter().chain(hall).collect();
     }
 
     let has_cluster = is_offered(context, View::Topology, 2);

@@ -144,7 +144,7 @@ impl Overview {
         }
 
         if let Some(chosen) = chosen {
-            point_at(theme, Rect { height: 1, ..chosen }, area, buffer);
+            point_at(theme, chosen, area, buffer);
         }
         let bar = Rect { width: area.width.saturating_sub(1), ..windows[1].0 };
         scroll::bar(buffer, bar, theme, top.into(), rows.into());

@@ -19,6 +19,7 @@ use podlab_picture::workload::{Progress, Workload};
 use super::machines::tenths;
 use super::spacing::{self, Block, CLAIM_ROWS_MAX, PENDING_ROWS_MAX, PodForm, Spacing};
 use super::{KIND_COLUMNS, draw_label, storage};
+use crate::matrix::palette::Tint;
 use crate::matrix::pen::Pen;
 use crate::matrix::{marks, requests};
 
@@ -138,6 +139,7 @@ fn draw_pods(pen: &mut Pen<'_>, scene: &Scene<'_>, workload: &Workload, form: Po
                 } else {
                     detail
                 };
+                pen.sheet.fills.push((Rect { height: 2, ..cell }, Tint::of(pod.mark)));
                 pen.write(cell, name);
                 pen.write(Rect { y: cell.y + 1, ..cell }, status);
                 pen.place(Rect { height: 2, ..cell }, &pod.id);
@@ -221,7 +223,8 @@ fn reason(look: &Look<'_>, lane: &Lane, why: &Misfit) -> Phrase {
     let general = Ink::Busy.say(look.misfit(why));
     let free = match why {
         _ if lane.nodes.count > 1 => return general,
-        Misfit::NoCpu => format!("{} cpu", tenths(lane.cpu.allocatable - lane.cpu.requested)),
+        // Halves are rounded down, so that it adds up with the requests in the header.
+        Misfit::NoCpu => format!("{} cpu", tenths(lane.cpu.allocatable - lane.cpu.requested - 1)),
         Misfit::NoMemory => memory(lane.memory.allocatable - lane.memory.requested),
         _ => return general,
     };

@@ -32,6 +32,7 @@ pub(crate) fn menu(scene: &Scene<'_>) -> Menu {
                 UiCommand::Open(Box::new(FaultPalette::for_targets(caption, "", selected.clone())))
             }
             Choice::Restart => UiCommand::Restart,
+            Choice::Visit(name) => UiCommand::Visit(name.to_owned()),
         };
         (label, command)
     };

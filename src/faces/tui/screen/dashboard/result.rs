@@ -95,7 +95,11 @@ pub(super) fn paint(
     text::put_lines(buffer, area, &lines);
 
     // The chart stands on the bottom row, so that the requests never move.
-    let Some(chart) = chart::of(scene, report, area.width.into(), shares.lanes) else { return };
+    let Some(chart) =
+        chart::of(scene, report, usize::from(area.width).saturating_sub(1), shares.lanes)
+    else {
+        return;
+    };
     let drawn = chart.lines(context.symbols).into_iter().skip(1 - shares.marks);
     let drawn = Vec::from_iter(drawn.map(|parts| line_of(context, parts)));
     let height = (drawn.len() as u16).min(area.height.saturating_sub(lines.len() as u16));

@@ -2,7 +2,7 @@
 
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
-use podlab_cluster::Input;
+use podlab_session::Input;
 use podlab_engine::Seed;
 use podlab_model::{Kind, Pod};
 
@@ -12,7 +12,7 @@ use crate::tests::SMALL;
 
 impl Learner {
     fn front(&self) -> ScreenName {
-        self.app.ui.stack.screens().last().unwrap().name()
+        self.app.ui.stack.front().name()
     }
 }
 

@@ -9,10 +9,11 @@ use super::scale::Scale;
 use super::{Frame, Label, Look, Piece, Row, TimeChart, text};
 use crate::lab::words::count;
 use crate::locale::{Locale, LocaleExt};
+use crate::text::width;
 
 const NAME_COLUMNS: usize = 14;
 const WIDE_NAME_COLUMNS: usize = 20;
-const NOTE_COLUMNS: usize = 12;
+const NOTE_COLUMNS: usize = 13;
 /// From this width on, names get more room.
 const WIDE: usize = 100;
 const CELLS_MIN: usize = 10;
@@ -103,7 +104,13 @@ impl Painter<'_> {
                 row.note = self.locale.text("dashboard-lane-data-kept");
             }
         }
-        Row { pieces: joined(&cells), ..row }
+
+        // A cut note would be a riddle, and one that repeats the lane's label is noise.
+        let is_repeated = cells.iter().any(|cell| cell.label == row.note);
+        if is_repeated || width(&row.note) > NOTE_COLUMNS {
+            row.note.clear();
+        }
+        Row { pieces: joined(&cells, self.present()), ..row }
     }
 
     /// The stage of a shutdown that begins with this fact.
@@ -132,7 +139,7 @@ impl Painter<'_> {
 
         let lost = count(self.recording.requests_in(self.past).lost);
         let note = self.locale.sentence("dashboard-lane-failed", &[("count", &lost)]);
-        Row { pieces: joined(&self.row(&lanes).1), note, ..Row::named(name) }
+        Row { pieces: joined(&self.row(&lanes).1, self.present()), note, ..Row::named(name) }
     }
 
     /// A row with a piece for each cell. Those after the viewed instant are empty.
@@ -157,6 +164,9 @@ impl Painter<'_> {
     }
 }
 
-fn joined(cells: &[Piece]) -> Vec<Piece> {
+/// Without the empty cells at the end, so that the note stands next to the present.
+fn joined(cells: &[Piece], present: usize) -> Vec<Piece> {
+    let drawn = cells.iter().rposition(|cell| cell.look != Look::Empty).map_or(0, |last| last + 1);
+    let cells = &cells[..drawn.max(present).min(cells.len())];
     cells.chunk_by(Piece::eq).map(|same| Piece { cells: same.len(), ..same[0].clone() }).collect()
 }
