@@ -16,10 +16,9 @@ use super::value_parsers::{addon_parser, duration, size, timed_signal};
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub struct Play {
-    /// A lesson, lab, sandbox or empty-sandbox, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
+    /// A lesson, lab (the default), sandbox or empty-sandbox, a file, an exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
     /// full exam (such as exam-cka-full-N), an on-call night (night-N) or an incident (incident-N,
     /// or with a topic and a level, incident-network-level2-N). Only an incident goes with --from.
-    #[arg(required_unless_present_any = ["plain", "from"])]
     pub scenario: Option<String>,
     #[command(flatten)]
     pub fetch: FetchOptions,
@@ -56,6 +55,13 @@ pub struct Play {
     /// apply several together.
     #[arg(long, value_name = "NAME", requires = "from")]
     pub way: Vec<String>,
+}
+
+impl Play {
+    /// Whether nothing says what to open. `--plain` alone lists the lessons.
+    pub(super) fn defaults_to_lab(&self) -> bool {
+        self.scenario.is_none() && self.resume.is_none() && !self.origin.is_given() && !self.plain
+    }
 }
 
 /// Arguments of `web`.

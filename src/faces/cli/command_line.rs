@@ -34,6 +34,8 @@ pub(crate) struct CommandLine {
 /// What the program can do.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
+    /// Open the lab: break a running cluster by hand, and see what happens
+    Lab(crate::lab_command::Lab),
     /// Play a scenario in the app
     Play(Play),
     /// Open the app in a browser: serves it on this computer until Ctrl-C

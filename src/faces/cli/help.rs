@@ -28,6 +28,7 @@ const GROUPS: [Group; 4] = [
     Group {
         heading: "For learners",
         entries: &[
+            entry("lab", "Break a running cluster by hand", ""),
             entry("play", "Play a lesson, an exam or the sandbox", "pending-cpu"),
             entry("break", "Cause a failure, and see what happens", "sigterm-ignored"),
             entry("run", "Run a scenario without the app", "pending-cpu --solution"),
@@ -131,7 +132,7 @@ pub(super) fn with_groups(mut program: Command) -> Command {
 
     program.help_template(format!(
         "{{about}}\n\nTry one of these:{first_steps}\n\n{{usage-heading}} {{usage}}\n\n\
-         Without a command, podlab opens the list of lessons.\n\n\
+         Without a command, podlab offers the lab, the scenarios and the course.\n\n\
          {groups}Arguments:\n{{positionals}}\n\nOptions:\n{{options}}\n\n\
          `podlab help COMMAND` lists the options of a command, with an example.\n\
          `podlab man` has all commands, also the tools of podlab's own developers.\n"

@@ -49,6 +49,7 @@ mod killercoda;
 mod kubeconfig;
 pub mod kubectl;
 mod lab;
+mod lab_command;
 mod lint;
 mod list;
 pub mod local_host;
@@ -178,6 +179,10 @@ fn run_command(
 
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
 fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
+    if let Some(line) = lab_command::parse_as_folder(words) {
+        return Ok(line);
+    }
+
     let lenient = CommandLine::command().ignore_errors(true).try_get_matches_from(words).ok();
     let misspelt = lenient.as_ref().and_then(|found| {
         let folder = found.get_one::<PathBuf>("folder");
@@ -242,6 +247,8 @@ fn dispatch(
         Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),
         Command::Join(args) => class::join::join(&args, language, out),
+        Command::Lab(args) => play::lab(&args.into(), language, out),
+        Command::Play(args) if args.defaults_to_lab() => play::lab(&args, language, out),
         Command::Play(args) => play::play(&args, language, out),
         Command::Shot(args) => shot::capture(&args, language, out),
         Command::Run(args) => run::run(&args, own_words, out),

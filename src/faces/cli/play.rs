@@ -1,4 +1,4 @@
-//! `podlab` and `podlab play`: the app.
+//! `podlab`, `podlab lab` and `podlab play`: the app.
 
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
@@ -9,7 +9,7 @@ use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
 use podlab_scenario::incident::{self, Application, IncidentName};
-use podlab_scenario::{LanguageTag, Scenario, Size};
+use podlab_scenario::{LanguageTag, Scenario, Size, catalog};
 use podlab_session::ProgressStore;
 use podlab_session::attempt::Attempt;
 use podlab_tui::app::clipboard::{self, Clipboard};
@@ -75,9 +75,7 @@ pub fn play(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    if !(0.1..=1_000.0).contains(&args.speed) {
-        return Err(Failure::input("--speed goes from 0.1 to 1000"));
-    }
+    check_speed(args.speed)?;
     let is_as_written = args.scenario.is_none() && !args.make_up;
     if is_as_written && let Some(folder) = args.origin.folder_of_manifests() {
         return play_folder(folder, args, language, out);
@@ -96,6 +94,36 @@ pub fn play(
     let course = course.filter(|it| killercoda::is_course(it) || course_folder::at(it).is_some());
     let name = args.scenario.as_deref().filter(|_| course.is_none());
     let scenario = name.map(sources::scenario).transpose()?;
+    open(scenario, course, args, language, out)
+}
+
+/// Opens the built-in lab, even if a file or folder is called `lab`.
+pub(super) fn lab(
+    args: &args::Play,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    check_speed(args.speed)?;
+    let lab = sources::sized(&catalog::lab().map_err(Failure::input)?, Size::Full)?;
+    open(Some(lab), None, args, language, out)
+}
+
+fn check_speed(speed: f64) -> Result<(), Failure> {
+    if (0.1..=1_000.0).contains(&speed) {
+        return Ok(());
+    }
+    Err(Failure::input("--speed goes from 0.1 to 1000"))
+}
+
+/// Opens the scenario or the attempt of `--resume`, or else home.
+fn open(
+    scenario: Option<Arc<Scenario>>,
+    course: Option<PathBuf>,
+    args: &args::Play,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let name = args.scenario.as_deref().filter(|_| course.is_none());
     let resumed =
         args.resume.as_deref().map(|it| to_resume(it, scenario.as_deref())).transpose()?;
     let folder = args.files.as_deref().map(DiskFolder::open).transpose()?;

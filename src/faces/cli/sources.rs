@@ -337,6 +337,18 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
     Ok(lessons)
 }
 
+/// Whether `podlab PATH` has something to list, even if that has mistakes.
+pub(super) fn offers_lessons(path: &Path) -> bool {
+    if !path.is_dir() {
+        return path.exists();
+    }
+
+    let may_be_lesson = |file: &PathBuf| read_bytes(file).map_or(true, |bytes| is_lesson(&bytes));
+    course_folder::at(path).is_some()
+        || killercoda::convert(path).is_ok_and(|converted| !converted.is_empty())
+        || files(&[path.to_owned()]).is_ok_and(|found| found.iter().any(may_be_lesson))
+}
+
 /// The lessons in `lessons` of the data folder, which need not exist.
 #[must_use]
 pub fn own_lessons() -> Vec<Result<Arc<Scenario>, Failure>> {

@@ -53,6 +53,9 @@ impl FetchOptions {
 pub(super) fn fetch_for(arguments: &CommandLine, err: &mut dyn Write) -> Result<(), Failure> {
     let (own, paths): (FetchOptions, Vec<&Path>) = match &arguments.command {
         None => (arguments.fetch, arguments.folder.iter().map(AsRef::as_ref).collect()),
+        // The lab names no files. There, the flag allows the downloads of the learner's commands.
+        Some(Command::Lab(_)) => return Ok(()),
+        Some(Command::Play(play)) if play.defaults_to_lab() => return Ok(()),
         Some(Command::Play(it)) => (it.fetch, it.scenario.iter().map(Path::new).collect()),
         Some(Command::Classroom(it)) => (it.fetch, it.lessons.iter().map(Path::new).collect()),
         Some(Command::Lint(files) | Command::Test(TestArgs { test: Test { files, .. }, .. })) => {

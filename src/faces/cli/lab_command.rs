@@ -1,0 +1,73 @@
+//! `podlab lab`: opens the lab in the app.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+
+use clap::{Args, CommandFactory, FromArgMatches};
+
+use super::args::{FetchOptions, Play};
+use super::command_line::CommandLine;
+use super::import::Origin;
+use super::sources;
+
+const NAME: &str = "lab";
+
+/// Arguments of `lab`.
+#[derive(Debug, Args)]
+pub(crate) struct Lab {
+    /// Start with a new cluster instead of continuing the last one.
+    #[arg(long)]
+    restart: bool,
+    /// Lines of text instead of screens, for screen readers.
+    #[arg(long)]
+    plain: bool,
+    /// The seed of everything random.
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+    /// How fast time runs: 1 is real time, 10 is ten times as fast.
+    #[arg(long, default_value_t = 1.0)]
+    speed: f64,
+    /// Also serve the Kubernetes API, for the real kubectl.
+    #[arg(long)]
+    serve: bool,
+    /// Put the files of this folder into the home folder, and follow their changes.
+    #[arg(long, value_name = "FOLDER")]
+    files: Option<PathBuf>,
+    #[command(flatten)]
+    fetch: FetchOptions,
+}
+
+impl From<Lab> for Play {
+    fn from(Lab { restart, plain, seed, speed, serve, files, fetch }: Lab) -> Self {
+        Self {
+            restart,
+            plain,
+            seed,
+            speed,
+            serve,
+            files,
+            fetch,
+            scenario: None,
+            origin: Origin::default(),
+            resume: None,
+            make_up: false,
+            way: Vec::new(),
+        }
+    }
+}
+
+/// Parses the words as `podlab FOLDER` if the user has lessons at `./lab`. That meaning is older
+/// than the command, and takes precedence.
+pub(super) fn parse_as_folder(words: &[OsString]) -> Option<CommandLine> {
+    if !words.iter().any(|word| word == NAME) {
+        return None;
+    }
+
+    // clap cannot remove a command, so it gets a name that nobody types.
+    let program = CommandLine::command().mut_subcommand(NAME, |command| command.name("\0"));
+    let line = CommandLine::from_arg_matches(&program.try_get_matches_from(words).ok()?).ok()?;
+
+    let folder = Path::new(NAME);
+    let names_folder = line.command.is_none() && line.folder.as_deref() == Some(folder);
+    (names_folder && sources::offers_lessons(folder)).then_some(line)
+}
