@@ -3482,7 +3482,8 @@ pub mod tui {
             pub use podlab_tui::screen::help::Help;
         }
         pub mod home {
-            pub use podlab_tui::screen::home::{Home, PreviewPlace};
+            pub use podlab_tui::compat::home::Home;
+            pub use podlab_tui::screen::home::PreviewPlace;
         }
         pub mod inspect {
             pub use podlab_tui::screen::inspect::InspectScreen;

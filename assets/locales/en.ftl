@@ -1,6 +1,6 @@
 # The app's own texts. Names of Kubernetes stay as they are.
 home-title = Home
-home-no-match = No lesson has these words. esc shows all.
+home-no-match = Nothing matches these words. esc ends the search.
 tour-healthy = Three Pods answer the visitors.
 tour-power-lost = { $node } loses power. Requests to its Pod are lost.
 tour-waiting = Kubernetes waits 50 s before it gives up on a node.
@@ -43,6 +43,33 @@ home-solved = solved { $hints ->
     [one] with 1 hint
    *[other] with { $hints } hints
 }
+home-lab = Lab
+home-lab-purpose = Break a running cluster by hand, and see what happens.
+home-lab-subjects = Pods, Services, volumes, nodes, masters and quotas
+home-scenarios = Scenarios
+home-scenarios-purpose = Run a failure from a YAML file, built in or your own.
+home-course-purpose = Learn Kubernetes step by step, and practise for the exams.
+home-experiment-count = { $count ->
+    [one] 1 experiment
+   *[other] { $count } experiments
+}
+home-sandbox-count = { $count ->
+    [one] 1 sandbox
+   *[other] { $count } sandboxes
+}
+home-file-count = { $count } in this folder
+home-open = Open
+home-search = Search
+home-tour = Live demo
+home-files = In this folder
+home-files-note = your scenario files
+home-files-partial = partial list; podlab play FILE opens any file
+home-file-about = A scenario file in the folder where you started podlab.
+home-experiments-note = failures on a timeline
+home-sandboxes = Sandboxes
+home-sandboxes-note = clusters without a task
+key-scenarios = scenarios
+key-course = course
 home-course = Course
 home-language = English
 home-next = NEXT
@@ -1001,7 +1028,6 @@ key-tree = owners
 key-decision = scheduling
 key-filter = filter
 key-search = search
-key-end-search = all lessons
 key-all-namespaces = all / one namespace
 key-namespace = namespace
 key-sort = sort by column

@@ -116,7 +116,7 @@ fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
         assert!(sections().any(|section| section.is_mapped_by(map)), "{map:?}");
     }
     let mut app = at_home();
-    assert_shows(&mut app, "tab", "Then: a ReplicationController");
+    assert_shows(&mut app, "3 tab", "Then: a ReplicationController");
     assert_shows(&mut app, "tab", "The core: begin here");
     assert_shows(&mut app, "down down enter", "‹ Controllers and");
 }
@@ -141,7 +141,7 @@ fn solve(app: &mut App, task: usize) {
 #[test]
 fn an_exam_tells_nothing_until_it_is_handed_in() {
     let mut app = at_home();
-    assert_shows(&mut app, "tab tab enter", "Start the clock");
+    assert_shows(&mut app, "3 tab tab enter", "Start the clock");
     assert_shows(&mut app, "enter", "60:00 left");
     for key in ["? space", "? [", "? x", "? 2 ? w"] {
         assert_shows(&mut app, key, "not available while the clock runs");
@@ -158,7 +158,7 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
 #[test]
 fn a_night_pages_and_counts_what_customers_lose() {
     let mut app = at_home();
-    assert_shows(&mut app, "end enter end enter", "The pager is quiet");
+    assert_shows(&mut app, "3 end enter end enter", "The pager is quiet");
     assert_shows(&mut app, "? 2 wait:30s", "Pager!");
     let paged = press(&mut app, "? 1");
     press(&mut app, "? x 'payments-1' enter ? x 'payments-2' enter wait:40s");

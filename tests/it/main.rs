@@ -145,6 +145,8 @@ mod tutorials;
 mod user_data;
 /// CSI drivers, attachments, snapshots, and which file survives what.
 mod volumes;
+/// `podlab lab`, a bare `podlab play`, and the scenario files at home.
+mod way_in;
 /// The `why` explanations.
 mod why;
 /// The Kubernetes API over HTTPS, with the real kubectl as client.

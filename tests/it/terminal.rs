@@ -107,7 +107,7 @@ fn after_an_error_the_terminal_is_as_before_and_the_error_can_be_read() {
 #[test]
 fn ctrl_c_asks_and_gives_the_terminal_back() {
     let program = PathBuf::from(env!("CARGO_BIN_EXE_podlab"));
-    let terminal = run_in_pty(program, &[], &[("Chapters", "\x03"), ("Are you sure?", "\r")]);
+    let terminal = run_in_pty(program, &[], &[("Scenarios", "\x03"), ("Are you sure?", "\r")]);
     assert_restored(&terminal);
     assert_eq!(terminal.exit_code, 0);
 }

@@ -88,6 +88,7 @@ export type Catalogue = {
   paths: Button[];
   practice: Entry[];
   review: Review;
+  sandboxes: Entry[];
   total: string;
 };
 
@@ -583,7 +584,6 @@ export type MouseAction =
 export type Next = {
   button: Button;
   isFirst: boolean;
-  minutes: number;
 };
 
 export type Node =

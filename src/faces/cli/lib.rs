@@ -75,6 +75,7 @@ mod report_process;
 mod repository;
 mod run;
 mod run_story;
+mod scenario_files;
 pub mod serve;
 pub mod sh;
 mod sh_in_lesson;

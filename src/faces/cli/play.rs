@@ -2,6 +2,7 @@
 
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
@@ -31,6 +32,7 @@ use super::next_steps::NextSteps;
 use super::own_folder::{DiskFolder, Selection};
 use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
+use super::scenario_files::ScenarioFiles;
 use super::start_folder::CurrentFolder;
 use super::terminal::TerminalGuard;
 use super::{
@@ -308,6 +310,7 @@ pub(super) fn learners_app(
         let all = AttemptFolder::in_data_folder(&data);
         course::name_attempts_with(&mut app, Box::new(move |lesson| all.unfinished_file(lesson)));
     }
+    podlab_tui::app::home::list_scenarios_of(&mut app, Rc::new(ScenarioFiles::in_current_folder()));
     add_folders(&mut app, folders, sources::own_lessons)?;
     Ok(app)
 }

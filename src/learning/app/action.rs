@@ -8,6 +8,7 @@ use podlab_engine::SimTime;
 use podlab_model::Kind;
 
 use crate::key::KeyEvent;
+use crate::pane::home::choices::Choice;
 use crate::topology_item::TopologyItem;
 
 /// A change of the panes in a terminal.
@@ -133,6 +134,8 @@ pub enum Action {
     /// Open a cluster without a lesson.
     Sandbox,
     NewSandbox,
+    /// Open one of the three choices of home.
+    Choose(Choice),
     OpenLab,
     ListExperiments,
     /// Take back the last action, by going back in time.

@@ -34,11 +34,11 @@ fn names(folder: &Path) -> Vec<String> {
 #[test]
 fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let keys = "enter wait:1s 'create configmap kept' enter wait:20s 'create configmap undone' enter wait:1s ? { r space wait:1s";
+    let keys = "3 enter wait:1s 'create configmap kept' enter wait:20s 'create configmap undone' enter wait:1s ? { r space wait:1s";
     press(&mut started(folder.path()), keys);
 
     let mut app = started(folder.path());
-    assert_shows(&mut app, "", "Go on at step 1 of 6");
+    assert_shows(&mut app, "3", "Go on at step 1 of 6");
     assert_shows(&mut app, "enter", "Replaying the attempt");
     assert_shows(&mut app, "wait:100ms", "You are back at 0:21.");
     let screen = press(&mut app, "'get configmaps -o name' enter wait:1s");
@@ -66,8 +66,8 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("first-pod-1.jsonl"), "{damaged\n").unwrap();
     let mut first = started(folder.path());
-    assert_shows(&mut first, "enter", "the saved attempt cannot be read");
-    press(&mut started(folder.path()), "enter 'get second' enter ? q");
+    assert_shows(&mut first, "3 enter", "the saved attempt cannot be read");
+    press(&mut started(folder.path()), "3 enter 'get second' enter ? q");
     press(&mut first, "'get first' enter ? : 'home' enter");
     let texts: Vec<_> = names(folder.path())
         .iter()
@@ -88,10 +88,10 @@ fn latest_keys(folder: &Path, lesson: &str) -> String {
 fn a_look_from_a_second_window_leaves_nothing_behind() {
     let folder = tempfile::tempdir().unwrap();
     let mut first = started(folder.path());
-    press(&mut first, "enter 'echo before' enter");
+    press(&mut first, "3 enter 'echo before' enter");
 
     let mut second = started(folder.path());
-    assert_shows(&mut second, "enter wait:100ms", "This is a copy");
+    assert_shows(&mut second, "3 enter wait:100ms", "This is a copy");
     press(&mut first, "'echo after' enter");
     first.close_attempt();
     press(&mut second, "wait:2s");
@@ -106,10 +106,10 @@ fn the_window_that_was_worked_in_last_has_the_latest_attempt() {
     let folder = tempfile::tempdir().unwrap();
     let latest = || latest_keys(folder.path(), "first-pod");
     let mut first = started(folder.path());
-    press(&mut first, "enter 'echo both' enter wait:1s");
+    press(&mut first, "3 enter 'echo both' enter wait:1s");
     let mut second = started(folder.path());
 
-    press(&mut second, "enter wait:100ms 'echo second' enter wait:1s");
+    press(&mut second, "3 enter wait:100ms 'echo second' enter wait:1s");
     press(&mut first, "wait:1s");
     assert_eq!(latest(), "echo both\recho second\r");
 
@@ -194,7 +194,7 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
     let commands =
         || replay(&store().latest("first-pod").unwrap().unwrap()).learner_actions().count();
     app.keep_attempts_in(Box::new(Disk(store(), Rc::clone(&is_full))));
-    press(&mut app, "enter 'get pods' enter wait:1s");
+    press(&mut app, "3 enter 'get pods' enter wait:1s");
     is_full.set(true);
     assert_shows(&mut app, "'get nodes' enter wait:1s", "cannot be saved right now");
     assert_shows(&mut app, "? q", "This attempt is not saved");

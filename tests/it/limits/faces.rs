@@ -22,7 +22,7 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let mut app = started();
     // The variables are those of the container's shell.
     let line = run_filler().replace('$', "\\$");
-    let screen = press(&mut app, &format!("enter wait:1s '{line}' enter wait:15s"));
+    let screen = press(&mut app, &format!("3 enter wait:1s '{line}' enter wait:15s"));
     assert!(
         screen.contains("podlab's own limit is reached: 256 MiB of files and logs"),
         "{screen}"
@@ -36,7 +36,7 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     assert!(grade.contains("podlab holds at most 256 MiB of files and logs"), "{grade}");
 
     let mut app = started();
-    assert_shows(&mut app, "enter wait:500ms", "You are back at");
+    assert_shows(&mut app, "3 enter wait:500ms", "You are back at");
     assert_eq!(app.session().unwrap().exceeded_limit(), exceeded);
 
     assert_shows(&mut app, "? { r", "Rewound");

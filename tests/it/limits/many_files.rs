@@ -47,7 +47,7 @@ fn work_on_many_files_can_be_interrupted() {
 #[test]
 fn the_app_draws_while_rm_runs_and_ctrl_c_ends_it() {
     let mut app = at_home();
-    let _ = press(&mut app, "enter wait:1s 'touch f{1..30000}' enter wait:3s");
+    let _ = press(&mut app, "3 enter wait:1s 'touch f{1..30000}' enter wait:3s");
 
     assert_shows(&mut app, "'rm f*' enter wait:200ms", "ctrl-c interrupts");
     let _ = press(&mut app, "ctrl-c wait:1s");

@@ -14,7 +14,7 @@ use crate::harness::{Terminal, command, slow};
 #[test]
 fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
     for (line, shown) in [
-        ("", "Chapters"),
+        ("", "Scenarios"),
         ("play flag.yaml", "ctrl-q"),
         ("play --plain flag.yaml", "flag"),
         ("watch flag.yaml", "flag"),

@@ -20,7 +20,12 @@ fn version_1_is_migrated_whole_and_the_file_of_another_device_is_merged_in() {
     fs::write(data.path().join("progress.json"), VERSION_1).unwrap();
     fs::write(data.path().join("progress-laptop.json"), VERSION_2.replace('\n', "\r\n")).unwrap();
 
-    Terminal::at_home(data.path(), 120, 36).sees("1 of them mastered").types("q").ends();
+    Terminal::at_home(data.path(), 120, 36)
+        .sees("Scenarios")
+        .types("3")
+        .sees("1 of them mastered")
+        .types("q")
+        .ends();
 
     let (old, other) = (parsed(VERSION_1), parsed(VERSION_2));
     let kept = parsed(&read(data.path().join("progress.json")));

@@ -299,6 +299,7 @@ fn draw_footer(
                 keys::at_prompt(context, active, &hits.seen)
             }
             _ if front == ScreenName::Failures => keys::of_failures(context, &hits.seen),
+            _ if let Some(keys) = ui.stack.front().footer_keys(context) => keys,
             _ => keys::of_screen(context, front),
         };
         footer::paint(context, keys, layout.footer, buffer, hits);

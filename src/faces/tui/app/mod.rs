@@ -5,6 +5,7 @@
 //! |---|---|
 //! | `ui` | holds the open session and the screens, and executes what the screens ask for |
 //! | `screen_stack` | which screens are open |
+//! | [`home`] | which screen is home, and where it opens |
 //! | `notifier` | which message is shown, and what the user has been told |
 //! | [`keyboard`] | the shell has the keyboard, and `?` opens the key sheet |
 //! | `literal_keys` | lets `? h` be typed with its space, and `?help` as a word |
@@ -53,6 +54,7 @@ mod experiment;
 mod frame;
 pub(crate) mod held_hint;
 pub mod history;
+pub mod home;
 mod host;
 pub mod keyboard;
 pub(crate) mod lab;
@@ -102,6 +104,7 @@ use ratatui::layout::{Position, Rect};
 use crate::event::{Event, MouseAction};
 use crate::hit::HitAreas;
 use crate::screen::PastedKeys;
+use crate::screen::home::Arrival;
 use crate::screen::ui_command::UiCommand;
 use crate::theme::Theme;
 use author_pane::{AuthorMode, AuthorPane};
@@ -536,6 +539,9 @@ impl App {
             ui.notifier.show(ui.locale.with("home-unusable", &values), Meaning::Warning);
         }
 
+        if are_selected {
+            ui.home.arrival = Arrival::OwnLessons;
+        }
         ui.renew_home();
         if are_selected {
             ui.dispatch(&Action::Top);

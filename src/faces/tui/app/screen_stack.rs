@@ -2,11 +2,9 @@
 //! The shell's pane is always drawn, and is on the stack while it has the keyboard.
 
 use podlab_app::action::View;
-use podlab_app::class::ClassLink;
 use podlab_app::dashboard;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSession;
-use podlab_app::state::lesson_list::LessonList;
 
 use crate::screen::{self, Screen};
 
@@ -160,14 +158,6 @@ impl ScreenStack {
         let account = account.map(|depth| self.take(depth));
         self.truncate(LESSON_DEPTH + 1);
         self.screens.extend(account);
-    }
-}
-
-/// In a class, the list of seats takes the place of the list of lessons.
-pub(super) fn home(lesson_list: &LessonList, class: Option<&ClassLink>) -> Box<dyn Screen> {
-    match class {
-        Some(_) => Box::new(screen::class::roster::Roster::default()),
-        None => Box::new(screen::home::Home::new(lesson_list)),
     }
 }
 

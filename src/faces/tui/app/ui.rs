@@ -29,16 +29,17 @@ use podlab_session::{Session, SessionError, help};
 
 use super::clipboard::Clipboard;
 use super::computer::Computer;
+use super::home::{self, HomeState};
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
 use super::notifier::Notifier;
-use super::screen_stack::{LESSON_DEPTH, ScreenStack, home};
+use super::screen_stack::{LESSON_DEPTH, ScreenStack};
 use super::{
     Start, class_command, default_action, demonstration, editing, session_command, shell,
     task_hosts,
 };
 use crate::screen::Screen;
-use crate::screen::home::PreviewPlace;
+use crate::screen::home::{Arrival, PreviewPlace};
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
@@ -54,6 +55,7 @@ pub(crate) struct Ui {
     pub(crate) stack: ScreenStack,
     pub(crate) notifier: Notifier,
     pub(crate) preview: Preview,
+    pub(super) home: HomeState,
     pub(crate) preferences: Preferences,
     pub(super) attempts: Attempts,
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
@@ -84,7 +86,7 @@ pub(crate) struct Ui {
 impl Ui {
     pub(super) fn new(lesson_list: LessonList, theme: Theme, locale: Locale, start: Start) -> Self {
         Self {
-            stack: ScreenStack::new(home(&lesson_list, None)),
+            stack: ScreenStack::new(home::single_list(&lesson_list)),
             theme,
             clipboard: Clipboard::default(),
             locale,
@@ -94,6 +96,7 @@ impl Ui {
             class: None,
             notifier: Notifier::default(),
             preview: Preview::default(),
+            home: HomeState::default(),
             preferences: Preferences::default(),
             attempts: Attempts::default(),
             loading: None,
@@ -190,8 +193,13 @@ impl Ui {
     }
 
     pub(super) fn set_keyboard(&mut self, keyboard: Keyboard) {
-        if self.preferences.keyboard != keyboard {
+        let before = self.preferences.keyboard;
+        if before != keyboard {
             self.change_preferences(|preferences| preferences.keyboard = keyboard);
+            // A script has another home than a learner.
+            if [before, keyboard].contains(&Keyboard::Script) && self.class.is_none() {
+                self.renew_home();
+            }
         }
     }
 
@@ -428,7 +436,7 @@ impl Ui {
 
     /// A new home screen selects the next lesson.
     pub(super) fn renew_home(&mut self) {
-        self.stack.set_home(home(&self.lesson_list, self.class.as_ref()));
+        self.stack.set_home(home::screen(self));
     }
 
     pub(super) fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
@@ -566,9 +574,12 @@ impl Ui {
             return class_command::execute(self, ClassCommand::Menu);
         }
 
+        if let Some(session) = session {
+            self.home.arrival = Arrival::leaving(session);
+        }
         self.close_attempt();
         demonstration::park(self);
-        self.stack = ScreenStack::new(home(&self.lesson_list, self.class.as_ref()));
+        self.stack = ScreenStack::new(home::screen(self));
     }
 
     pub(super) fn save_attempt(&mut self, wall_micros: u64) {

@@ -6,6 +6,7 @@ pub mod dialogs;
 pub mod drawing;
 pub mod editor;
 pub mod functions;
+pub mod home;
 mod methods;
 pub mod node_boxes;
 pub mod overview;

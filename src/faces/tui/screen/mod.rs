@@ -5,6 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use podlab_app::action::Action;
+use podlab_app::guidance::keys::Key;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Preferences;
 use podlab_app::web::content::Content;
@@ -156,6 +157,11 @@ pub trait Screen {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     );
+
+    /// The keys that its footer offers, if they are not those of the keymap.
+    fn footer_keys(&self, _context: &ScreenContext<'_>) -> Option<Vec<Key>> {
+        None
+    }
 
     /// The part of `area` that it leaves to the running cluster of home.
     fn preview_place(&self, _context: &ScreenContext<'_>, _area: Rect) -> Option<PreviewPlace> {

@@ -38,8 +38,8 @@ fn saved(learner: &mut Learner, keys: &str) -> String {
 #[test]
 fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     let mut learner = Learner::with(super::app(Language::English, super::plain()), (80, 24));
-    shows(&mut learner, "", &["e  Run an experiment"]);
-    shows(&mut learner, "e", &["A bad day at the shop"]);
+    shows(&mut learner, "", &["2  Scenarios", "7 experiments"]);
+    shows(&mut learner, "2", &["A bad day at the shop"]);
     shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["web: A Pod gets SIGTERM"]);
     watch_to_the_end(&mut learner);
     insta::assert_snapshot!("end-80x24", learner.screen());

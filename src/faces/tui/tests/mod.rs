@@ -33,6 +33,7 @@ mod goals;
 mod habits;
 mod hall;
 mod home;
+mod home_choices;
 mod keyboard;
 mod lab;
 mod lab_loop;

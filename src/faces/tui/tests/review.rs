@@ -22,7 +22,7 @@ struct Device {
 }
 
 impl Device {
-    /// At home, with these lessons solved today in a file of version 1.
+    /// At the course page of home, with these lessons solved today in a file of version 1.
     fn with_solved(lessons: &[(&str, usize)]) -> Self {
         let list = LessonList::built_in(None).unwrap();
         let mut app = App::new(
@@ -40,7 +40,9 @@ impl Device {
             progress.record(name, 1, true, *hints, 60);
         }
         history::merge(&mut app, &progress.to_json()).unwrap();
-        Self { learner: Learner::with(app, LARGE), seconds }
+        let mut learner = Learner::with(app, LARGE);
+        learner.press("3");
+        Self { learner, seconds }
     }
 
     fn sleep(&mut self, days: u64) {
@@ -98,6 +100,18 @@ fn a_lesson_that_needed_hints_comes_back_the_next_day_and_its_task_masters_it() 
     device.sleep(0);
     device.sees("1 of 100 solved, 1 of them mastered");
     assert_eq!(device.learner.app.lesson_list().progress.scenarios.len(), 1);
+}
+
+#[test]
+fn the_three_choices_offer_a_due_review_with_one_key() {
+    let mut device = Device::with_solved(&[("first-service", 2)]);
+    device.sleep(1);
+    device.learner.press("esc");
+    device.sees("1 of 100 solved");
+    device.sees("r  Review: ");
+
+    device.learner.press("r");
+    assert!(device.learner.session().scenario().name().starts_with("review-"));
 }
 
 #[test]

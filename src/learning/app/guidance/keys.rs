@@ -509,8 +509,8 @@ pub fn is_away_from_host(context: &Context<'_>) -> bool {
 /// Whether an action would do nothing now, so that its key is not offered.
 pub fn is_useless(context: &Context<'_>, action: &Action) -> bool {
     let Some(active) = context.active else {
-        // An author's course has no paths.
-        return *action == Action::NextPane && context.course().is_own();
+        // An author's course has no paths, and nothing beside it to choose.
+        return matches!(action, Action::NextPane | Action::Choose(_)) && context.course().is_own();
     };
     let session = &active.session;
     let lesson = session.lesson();

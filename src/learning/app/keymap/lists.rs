@@ -5,16 +5,20 @@ use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::FRONT;
 use crate::action::{Action, ClassCommand};
 use crate::key::KeyCode;
+use crate::pane::home::choices::Choice;
 use crate::screen_name::ScreenName as S;
 
 pub(super) fn home() -> Vec<Entry> {
     let scope = Scope::On(&[S::Home]);
     vec![
         entry(key(KeyCode::Enter), Action::Enter, "key-play", scope, 0),
+        entry(letter('1'), Action::Choose(Choice::Lab), "key-lab", scope, 9),
+        entry(letter('2'), Action::Choose(Choice::Scenarios), "key-scenarios", scope, 9),
+        entry(letter('3'), Action::Choose(Choice::Course), "key-course", scope, 9),
         entry(letter('x'), Action::OpenLab, "key-lab", scope, 2),
         entry(letter('e'), Action::ListExperiments, "key-experiments", scope, 2),
         entry(letter('/'), Action::Filter, "key-search", scope, 1),
-        entry(key(KeyCode::Esc), Action::Back, "key-end-search", scope, 9),
+        entry(key(KeyCode::Esc), Action::Back, "key-back", scope, 9),
         entry(key(KeyCode::Tab), Action::NextPane, "key-paths", scope, 1),
         entry(letter('r'), Action::Review, "key-review", scope, 2),
         entry(letter('t'), Action::SkipToTask, "key-skip-to-task", scope, 2),

@@ -23,5 +23,6 @@ pub mod preview;
 pub mod reading;
 pub mod review;
 pub mod room;
+pub mod scenario_folder;
 pub mod terminals;
 pub mod tour;

@@ -6,6 +6,7 @@ use ratatui::style::Modifier;
 
 use podlab_app::action::Action;
 use podlab_app::pane::home::about::About;
+use podlab_app::pane::home::contents::Listing;
 use podlab_app::pane::home::rows::{self, Row, row_title};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
@@ -21,6 +22,7 @@ const SKIP_ROWS_MIN: u16 = 7;
 pub(super) fn paint(
     context: &ScreenContext<'_>,
     row: &Row<'_>,
+    listing: Listing,
     area: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
@@ -44,8 +46,10 @@ pub(super) fn paint(
 
     let skip =
         rows::skip_name(context.lesson_list, row).map(|_| ('t', "home-skip", Action::SkipToTask));
-    let lab = about.is_next.then_some(('x', "lab-home", Action::OpenLab));
-    let has_experiments = about.is_next && !context.course().is_own();
+    // A single list has no cards that lead to the lab and the experiments.
+    let has_links = about.is_next && listing == Listing::Everything;
+    let lab = has_links.then_some(('x', "lab-home", Action::OpenLab));
+    let has_experiments = has_links && !context.course().is_own();
     let experiments =
         has_experiments.then_some(('e', "home-run-experiment", Action::ListExperiments));
     let others = Vec::from_iter(

@@ -3,6 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::pane::home::contents::Listing;
 use podlab_app::pane::home::rows::{Row, results, row_title, scenario_name};
 use podlab_app::pane::home::totals::{tally, total};
 use podlab_app::state::course::{self, Group, Heading, Mark};
@@ -17,6 +18,7 @@ use crate::widget::{pane, scroll, text};
 /// The details begin in this column, in a list that has room for them.
 const DETAIL_COLUMN: usize = 42;
 const MARKS_COLUMN: usize = 34;
+const FILE_NAME_COLUMNS_MAX: usize = 32;
 
 /// A text in one colour.
 type Piece = (String, Meaning);
@@ -28,6 +30,7 @@ pub(super) struct List<'l> {
     pub(super) first: usize,
     pub(super) selected: Option<usize>,
     pub(super) search: &'l str,
+    pub(super) listing: Listing,
 }
 
 #[derive(Default)]
@@ -57,6 +60,7 @@ impl List<'_> {
 
         let total = total(context);
         if let Some(free) = usize::from(area.width).checked_sub(text::width(&total) + 2)
+            && self.listing.has_course()
             && free > text::width(&title) + 2
         {
             text::put_at(buffer, area, (free as u16, 0), &total, context.style(Meaning::Muted));
@@ -78,7 +82,8 @@ impl List<'_> {
         let mut choice = self.rows[..self.first].iter().filter(|row| row.is_selectable()).count();
         let lines = Rect { width: area.width.saturating_sub(1), ..area }.rows();
         for (line, (index, row)) in lines.zip(self.rows.iter().enumerate().skip(self.first)) {
-            paint_row(context, row, self.selected == Some(index), line, buffer);
+            let entry = Entry::of(context, row, self.listing);
+            paint_row(context, row, entry, self.selected == Some(index), line, buffer);
             if row.is_selectable() {
                 hits.add(line, Target::Choice(choice));
                 choice += 1;
@@ -102,12 +107,13 @@ pub(super) fn symbol(context: &ScreenContext<'_>, mark: Mark) -> Piece {
 fn paint_row(
     context: &ScreenContext<'_>,
     row: &Row<'_>,
+    entry: Entry,
     is_selected: bool,
     line: Rect,
     buffer: &mut Buffer,
 ) {
     let theme = context.theme;
-    let Entry { mut head, detail, figure } = Entry::of(context, row);
+    let Entry { mut head, detail, figure } = entry;
     let figure = figure.unwrap_or((String::new(), Meaning::Muted));
     let width = |pieces: &[Piece]| pieces.iter().map(|(it, _)| text::width(it)).sum::<usize>();
 
@@ -140,7 +146,7 @@ fn paint_row(
 }
 
 impl Entry {
-    fn of(context: &ScreenContext<'_>, row: &Row<'_>) -> Self {
+    fn of(context: &ScreenContext<'_>, row: &Row<'_>, listing: Listing) -> Self {
         let list = context.lesson_list;
         let indent = || (" ".repeat(5), Meaning::Text);
         let head = match row {
@@ -148,6 +154,7 @@ impl Entry {
             Row::Experiments { is_open } | Row::Practice { is_open } => {
                 vec![fold(context, *is_open, "")]
             }
+            Row::Heading { .. } => Vec::new(),
             Row::Extras(_) => vec![indent(), ("+ ".to_owned(), Meaning::Muted)],
             _ => {
                 let mark = scenario_name(list, row).map(|name| course::mark(list, &name));
@@ -162,6 +169,9 @@ impl Entry {
             let minutes =
                 context.locale.with("home-minutes", &[("minutes", lesson.spec().minutes.into())]);
             entry.figure = Some((minutes, Meaning::Muted));
+        }
+        if listing != Listing::Everything {
+            entry.figure = entry.figure.or_else(|| Some((note(context, row)?, Meaning::Muted)));
         }
         if let Some((_, last)) = results(list, row).first() {
             let meaning = if last.is_passed() { Meaning::Good } else { Meaning::Warning };
@@ -197,6 +207,19 @@ impl Entry {
             entry.detail = marks.into_iter().map(|mark| symbol(context, mark)).collect();
         }
         entry
+    }
+}
+
+/// What a part of the scenario list is, or the name by which commands know a scenario.
+fn note(context: &ScreenContext<'_>, row: &Row<'_>) -> Option<String> {
+    match row {
+        Row::Heading { note, .. } => Some(context.text(note)),
+        Row::Experiment(scenario) | Row::Sandbox(scenario) => Some(scenario.name().to_owned()),
+        Row::File(file) => {
+            let name = file.file_name.replace(char::is_control, " ");
+            Some(text::cut(&name, FILE_NAME_COLUMNS_MAX, context.theme.ellipsis()))
+        }
+        _ => None,
     }
 }
 

@@ -1,240 +1,145 @@
-//! Home is the course: the selected lesson beside its running cluster, the review, and the chapters
-//! with what the learner has mastered.
+//! Home offers three choices: the lab, the scenarios and the course. The last two open a page with
+//! a list.
+//!
+//! | file | what it holds |
+//! |---|---|
+//! | `front` | the three cards, and the running cluster below them |
+//! | `page` | a list, with a description of the selected row and its cluster |
+//! | `header` `about` `list` `review` `preview` | the parts of both |
+//! | `shortcuts` | the keys that do the same everywhere at home |
+//! | `footer` | the keys that are offered |
 
 mod about;
+mod footer;
+mod front;
 mod header;
 mod list;
+pub(crate) mod page;
 pub(crate) mod preview;
 mod review;
+mod shortcuts;
 
-use std::cell::Cell;
-use std::sync::Arc;
+use std::rc::Rc;
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Margin, Rect};
+use ratatui::layout::Rect;
 
 use podlab_app::action::Action;
-use podlab_app::pane::home::paths::{is_shown, paths};
-use podlab_app::pane::home::rows::{Row, Unfolded, rows, scenario_name};
-use podlab_app::pane::home::{rows, search};
+use podlab_app::guidance::keys::Key;
+use podlab_app::pane::home::choices::Choice;
+use podlab_app::pane::home::contents::{Contents, Listing};
+use podlab_app::pane::home::scenarios;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::course::{self, Heading};
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
-use podlab_app::symbols::Meaning;
-use podlab_app::target::Target;
+use podlab_app::state::lesson_list::LessonList;
+use podlab_app::state::scenario_folder::{FolderListing, ScenarioFolder};
+use podlab_session::Session;
 
 use super::Screen;
-use super::filter::Filter;
 use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::theme::Surface;
-use crate::widget::{scroll, text};
-use list::List;
+use crate::widget::scroll;
+use page::Page;
 pub use preview::PreviewPlace;
 
-/// From this width on, the review has a column of its own.
-const WIDE_MIN: u16 = 110;
-const REVIEW_WIDTH: u16 = 40;
-/// From this height on, the parts have empty rows between them.
-const HIGH_MIN: u16 = 30;
-/// A smaller home has no room for the cluster.
-const PREVIEW_WIDTH_MIN: u16 = 78;
-const PREVIEW_HEIGHT_MIN: u16 = 20;
-
+/// How the user came home, which decides what is open and selected.
 #[derive(Default)]
-pub struct Home {
-    /// Counts the rows that can be selected.
-    cursor: usize,
-    /// The first visible row. It moves only as far as it has to, so that a row stays under the
-    /// mouse.
-    top: Cell<Option<usize>>,
-    unfolded: Unfolded,
-    search: String,
-    /// Until the learner has picked a row or played a lesson, the tour plays.
-    has_picked: bool,
+pub(crate) enum Arrival {
+    #[default]
+    Start,
+    /// The user has named a folder of lessons.
+    OwnLessons,
+    /// The user has left a scenario, which may have had no task.
+    From { name: String, is_sandbox: bool },
 }
 
-/// The parts of the screen.
-struct Areas {
-    header: Rect,
-    /// The ground of the next two.
-    card: Rect,
-    about: Rect,
-    preview: Option<Rect>,
-    /// The review has this row, or else a column.
-    offer: Rect,
-    review: Option<Rect>,
-    heading: Rect,
-    list: Rect,
-}
-
-impl Areas {
-    fn new(area: Rect) -> Self {
-        let gap = u16::from(area.height >= HIGH_MIN);
-        let mut rest = area;
-        let header = take_rows(&mut rest, 1);
-        let card = take_rows(&mut rest, if gap > 0 { 13 } else { (area.height / 2).min(9) });
-        let offer = take_rows(&mut rest, 1);
-
-        let mut about = card.inner(Margin::new(1 + gap, gap));
-        let has_preview = area.width >= PREVIEW_WIDTH_MIN && area.height >= PREVIEW_HEIGHT_MIN;
-        let preview = has_preview.then(|| {
-            let width = about.width * 11 / 20;
-            let preview = Rect { x: about.right() - width, width, ..about };
-            about.width -= width + 2;
-            preview
-        });
-
-        let review = (area.width >= WIDE_MIN && gap > 0).then(|| {
-            let review = Rect { x: rest.x + 2, width: REVIEW_WIDTH - 3, ..rest };
-            rest =
-                Rect { x: rest.x + REVIEW_WIDTH + 1, width: rest.width - REVIEW_WIDTH - 1, ..rest };
-            Rect { height: review.height.saturating_sub(1), ..review }
-        });
-        let heading = take_rows(&mut rest, 1 + gap);
-        Self { header, card, about, preview, offer, review, heading, list: rest }
+impl Arrival {
+    pub(crate) fn leaving(session: &Session) -> Self {
+        let name = session.scenario().name().to_owned();
+        Self::From { name, is_sandbox: session.lesson().is_sandbox() }
     }
 }
 
-/// Cuts the first rows off `rest`, as far as it has them.
-fn take_rows(rest: &mut Rect, rows: u16) -> Rect {
-    let taken = Rect { height: rows.min(rest.height), ..*rest };
-    *rest = Rect { y: taken.bottom(), height: rest.height - taken.height, ..*rest };
-    taken
+pub(crate) struct Home {
+    selected: Choice,
+    /// `None` while the three choices are shown.
+    page: Option<Page>,
+    /// `None` where there is no current folder, as in a browser.
+    folder: Option<Rc<dyn ScenarioFolder>>,
+    files: FolderListing,
 }
 
 impl Home {
-    /// Selects what was left unfinished, or else the next lesson.
-    #[must_use]
-    pub fn new(list: &LessonList) -> Self {
-        // A path to a certificate begins with its exam.
-        let is_begun = list.path.is_none() || list.progress.last.is_some();
-        let next = course::next(list).filter(|_| is_begun).map(|lesson| lesson.name());
-        let mut home = Self { has_picked: list.progress.last.is_some(), ..Self::default() };
+    pub(crate) fn new(
+        list: &LessonList,
+        folder: Option<Rc<dyn ScenarioFolder>>,
+        arrival: &Arrival,
+    ) -> Self {
+        let files = folder.as_ref().map(|folder| folder.list()).unwrap_or_default();
+        let mut home =
+            Self { selected: Choice::suggested(list, &files), page: None, folder, files };
 
-        for group in course::groups(list, list.path) {
-            if let Heading::Chapter(number, chapter) = group.heading
-                && let Some(next) = next.filter(|next| group.has(next))
-            {
-                let with_extras = chapter.extras.iter().any(|extra| extra == next);
-                home.unfolded = Unfolded::Chapter { number, with_extras };
+        match arrival {
+            Arrival::Start => {}
+            Arrival::OwnLessons => home.open(Listing::Course, list).select(list, |_| true),
+            Arrival::From { name, .. } if scenarios::contain(list, &home.files, name) => {
+                home.open(Listing::Scenarios, list).select(list, |row| row.is_scenario(name));
             }
+            Arrival::From { is_sandbox: true, .. } => home.selected = Choice::Lab,
+            Arrival::From { .. } => _ = home.open(Listing::Course, list),
         }
-        home.select(list, |row| match row {
-            Row::Lesson(lesson) => Some(lesson.name()) == next,
-            _ => matches!(row, Row::Continue(_)),
-        });
         home
     }
 
-    fn select(&mut self, list: &LessonList, is_wanted: impl Fn(&Row<'_>) -> bool) {
-        let rows = rows(list, self.unfolded);
-        self.cursor =
-            rows.iter().filter(|row| row.is_selectable()).position(is_wanted).unwrap_or(0);
-    }
-
-    fn rows<'l>(&self, context: &ScreenContext<'l>) -> Vec<Row<'l>> {
-        if self.search.is_empty() {
-            rows(context.lesson_list, self.unfolded)
-        } else {
-            search::found(context, &self.search)
+    fn open(&mut self, listing: Listing, list: &LessonList) -> &mut Page {
+        match listing {
+            Listing::Scenarios => self.selected = Choice::Scenarios,
+            Listing::Course => self.selected = Choice::Course,
+            Listing::Everything | Listing::Search => {}
         }
+        self.page.insert(Page::new(list, Contents { listing, folder: self.files.clone() }))
     }
 
-    /// The index of the selected row. A search may have found none.
-    fn selected(&self, rows: &[Row<'_>]) -> Option<usize> {
-        let selectable = (0..rows.len()).filter(|index| rows[*index].is_selectable());
-        selectable.take(self.cursor + 1).last()
-    }
-
-    /// The first visible row of a list of this height.
-    fn first(&self, rows: &[Row<'_>], height: usize) -> usize {
-        let selected = self.selected(rows).unwrap_or(0);
-        let top = self.top.get().unwrap_or_else(|| scroll::first(selected, rows.len(), height));
-        let top = top.min(selected).max((selected + 1).saturating_sub(height.max(1)));
-        top.min(rows.len().saturating_sub(height))
-    }
-
-    /// Returns whether the action has moved the cursor.
-    fn move_cursor(&mut self, action: &Action, rows: &[Row<'_>], height: usize) -> bool {
-        let count = rows.iter().filter(|row| row.is_selectable()).count();
-        let Some(cursor) = scroll::moved(self.cursor, action, count, height) else { return false };
-        let before = self.selected(rows).unwrap_or(0);
-        let top = self.first(rows, height);
-
-        self.cursor = cursor;
-        self.has_picked = true;
-        let selected = self.selected(rows).unwrap_or(0);
-        self.top.set(Some(match action {
-            Action::Select(_) => top,
-            // The wheel moves the list, and the cursor with it.
-            Action::WheelUp | Action::WheelDown if cursor > 0 => {
-                (top + selected).saturating_sub(before)
-            }
-            // The heading above the cursor comes into view with it.
-            _ => top.min(selected.saturating_sub(1)),
-        }));
-        true
-    }
-
-    /// Returns whether the action has folded or unfolded something.
-    fn fold(&mut self, action: &Action, row: &Row<'_>, list: &LessonList) -> bool {
-        let is_in_course = self.search.is_empty() && list.path.is_none();
-        let (own, is_open) = match (row, self.unfolded) {
-            (Row::Extras(_), Unfolded::Chapter { number, .. }) if *action != Action::Left => {
-                let is_unfolded = matches!(action, Action::Enter | Action::Right);
-                self.unfolded = Unfolded::Chapter { number, with_extras: is_unfolded };
-                return is_unfolded;
-            }
-            (Row::Group { group, is_open }, _)
-                if let Heading::Chapter(number, _) = group.heading =>
-            {
-                (Unfolded::Chapter { number, with_extras: false }, *is_open)
-            }
-            (Row::Experiments { is_open }, _) => (Unfolded::Experiments, *is_open),
-            (Row::Practice { is_open }, _) => (Unfolded::Practice, *is_open),
-            _ if *action == Action::Left && is_in_course => (self.unfolded, true),
-            _ => return false,
+    fn choose(&mut self, choice: Choice, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let listing = match choice {
+            Choice::Lab => return Vec::from_iter(shortcuts::command(&Action::OpenLab, context)),
+            Choice::Scenarios => Listing::Scenarios,
+            Choice::Course => Listing::Course,
         };
 
-        self.unfolded = match action {
-            Action::Enter | Action::Right if !is_open => own,
-            Action::Enter | Action::Left if is_open => Unfolded::Nothing,
-            _ => return false,
-        };
-        self.select(list, |row| match (row, own) {
-            (Row::Group { group, .. }, Unfolded::Chapter { number, .. }) => {
-                matches!(group.heading, Heading::Chapter(it, _) if it == number)
-            }
-            _ => matches!(
-                (row, own),
-                (Row::Practice { .. }, Unfolded::Practice)
-                    | (Row::Experiments { .. }, Unfolded::Experiments)
-            ),
-        });
-
-        // What was unfolded comes into view.
-        let heading = self.selected(&rows(list, self.unfolded)).unwrap_or(0);
-        self.top.set(Some(heading.saturating_sub(1)));
-        true
-    }
-
-    /// Only the course has their heading, so on another path they are searched for.
-    fn show_experiments(&mut self, context: &ScreenContext<'_>) -> UiCommand {
-        *self = Self { unfolded: Unfolded::Experiments, has_picked: true, ..Self::default() };
-        if context.lesson_list.path.is_some() {
-            self.search = context.text("home-experiments");
+        // A file may have been written since home was opened.
+        if let Some(folder) = self.folder.as_ref().filter(|_| choice == Choice::Scenarios) {
+            self.files = folder.list();
         }
-        self.select(context.lesson_list, |row| matches!(row, Row::Experiment(_)));
-        self.top.set(self.selected(&self.rows(context)).map(|row| row.saturating_sub(1)));
-        UiCommand::Handled
+        self.open(listing, context.lesson_list);
+        vec![UiCommand::Handled]
     }
 
-    fn show_path(&mut self, list: &LessonList, index: usize) -> UiCommand {
-        *self = Self { unfolded: self.unfolded, ..Self::default() };
-        // After the last path comes `None`: the course.
-        UiCommand::SelectPath(paths(list).nth(index).flatten())
+    fn update_front(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let (index, count) = (self.selected as usize, Choice::ALL.len());
+        let moved = match action {
+            Action::Enter => return self.choose(self.selected, context),
+            Action::Filter => return vec![shortcuts::search("")],
+            Action::NextPane => Some((index + 1) % count),
+            Action::Left | Action::WheelUp => scroll::moved(index, &Action::Up, count, count),
+            Action::Right | Action::WheelDown => scroll::moved(index, &Action::Down, count, count),
+            _ => scroll::moved(index, action, count, count),
+        };
+
+        let Some(moved) = moved else { return Vec::from_iter(shortcuts::command(action, context)) };
+        self.selected = Choice::ALL[moved];
+        vec![UiCommand::Handled]
+    }
+
+    /// Loads the selected file, if the action opens one.
+    fn open_file(&self, action: &Action, context: &ScreenContext<'_>) -> Option<UiCommand> {
+        let command = match action {
+            Action::Enter | Action::Right => UiCommand::Play,
+            Action::StartOver => UiCommand::Begin,
+            _ => return None,
+        };
+        let file = self.page.as_ref()?.selected_file(context)?;
+        Some(self.folder.as_ref()?.load(&file).map_or_else(UiCommand::ShowMessage, command))
     }
 }
 
@@ -248,72 +153,39 @@ impl Screen for Home {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let list = context.lesson_list;
-        let rows = self.rows(context);
-        let row = self.selected(&rows).map(|index| &rows[index]);
-        let height = Areas::new(context.body).list.height.into();
-        if self.move_cursor(action, &rows, height)
-            || row.is_some_and(|row| self.fold(action, row, list))
-        {
-            return vec![UiCommand::Handled];
+        if let Some(command) = self.open_file(action, context) {
+            return vec![command];
         }
 
-        let command = match (action, row.and_then(|row| scenario_name(list, row))) {
-            (Action::Enter | Action::Right, Some(name))
-                if list.last_unfinished() == Some(&name) =>
-            {
-                Ok(UiCommand::Resume(name))
+        match (action, &mut self.page) {
+            (Action::Choose(choice), _) => self.choose(*choice, context),
+            (Action::ListExperiments, _) => self.choose(Choice::Scenarios, context),
+            (_, Some(page)) if page.is_closed_by(action) => {
+                self.page = None;
+                vec![UiCommand::Handled]
             }
-            (Action::Enter | Action::Right, Some(name)) => list.find(&name).map(UiCommand::Play),
-            (Action::StartOver, Some(name)) => list.find(&name).map(UiCommand::Begin),
-            (Action::Review, _) => list
-                .next_card()
-                .map(UiCommand::Resume)
-                .ok_or_else(|| context.text("home-review-nothing")),
-            (Action::SkipToTask, _) => (row.and_then(|row| rows::skip_name(list, row)))
-                .map(UiCommand::Resume)
-                .ok_or_else(|| context.text("home-skip-nothing")),
-            (Action::OpenLab, _) => list.find(podlab_scenario::catalog::LAB).map(UiCommand::Play),
-            (Action::ListExperiments, _) if !list.course().is_own() => {
-                Ok(self.show_experiments(context))
-            }
-            (Action::Sandbox, _) => list.find("sandbox").map(UiCommand::Play),
-            (Action::NewSandbox, _) => list.find("sandbox").map(UiCommand::Begin),
-            (Action::SelectPath(index), _) => Ok(self.show_path(list, *index)),
-            (Action::NextPane, _) => {
-                let shown = paths(list).position(|path| is_shown(list, path));
-                Ok(self.show_path(list, shown.map_or(0, |shown| shown + 1)))
-            }
-            (Action::Filter, _) => Ok(UiCommand::Open(Box::new(Filter::new(&self.search)))),
-            (Action::Back, _) if !self.search.is_empty() => {
-                *self = Self::new(list);
-                Ok(UiCommand::Handled)
-            }
-            _ => return Vec::new(),
-        };
-        vec![command.unwrap_or_else(UiCommand::ShowMessage)]
+            (_, Some(page)) => page.update(action, context),
+            (_, None) => self.update_front(action, context),
+        }
     }
 
     fn receive_text(&mut self, words: &str) {
-        let search = words.trim().to_owned();
-        if search != self.search {
-            let has_picked = !search.is_empty();
-            *self = Self { has_picked, search, unfolded: self.unfolded, ..Self::default() };
+        let page = self.page.get_or_insert_with(|| Page::for_search(self.files.clone()));
+        page.receive_text(words);
+        if page.listing() == Listing::Search && words.trim().is_empty() {
+            self.page = None;
         }
     }
 
+    fn footer_keys(&self, context: &ScreenContext<'_>) -> Option<Vec<Key>> {
+        Some(footer::keys(context, self.page.as_ref().map(Page::listing)))
+    }
+
     fn preview_place(&self, context: &ScreenContext<'_>, area: Rect) -> Option<PreviewPlace> {
-        let rows = self.rows(context);
-        // An exam's cluster would give its tasks away, and an empty one shows nothing.
-        let lesson = match self.selected(&rows).map(|index| &rows[index]) {
-            Some(Row::Lesson(lesson) | Row::Experiment(lesson))
-                if self.has_picked && !lesson.spec().manifests.is_empty() =>
-            {
-                Some(Arc::clone(lesson))
-            }
-            _ => None,
-        };
-        Some(PreviewPlace { area: Areas::new(area).preview?, lesson })
+        match &self.page {
+            Some(page) => page.preview_place(context, area),
+            None => Some(PreviewPlace { area: front::tour_area(area)?, lesson: None }),
+        }
     }
 
     fn paint(
@@ -323,38 +195,16 @@ impl Screen for Home {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        let areas = Areas::new(area);
-        header::paint(context, areas.header, buffer, hits);
-
-        let rows = self.rows(context);
-        let selected = self.selected(&rows);
-        buffer.set_style(areas.card, context.theme.surface(Surface::Task));
-        hits.add(areas.card, Target::Pane);
-        if let Some(selected) = selected {
-            about::paint(context, &rows[selected], areas.about, buffer, hits);
+        match &self.page {
+            Some(page) => page.paint(context, area, buffer, hits),
+            None => front::paint(context, self.selected, &self.files, area, buffer, hits),
         }
-
-        if areas.review.is_none() {
-            review::paint_offer(context, areas.offer, buffer, hits);
-        }
-        if let Some(column) = areas.review {
-            review::paint(context, column, buffer, hits);
-            let rule = Rect { x: area.x + REVIEW_WIDTH, width: 1, ..column };
-            for row in 0..rule.height {
-                text::put_at(
-                    buffer,
-                    rule,
-                    (0, row),
-                    context.theme.pick("│", "|"),
-                    context.style(Meaning::Frame),
-                );
-            }
-        }
-
-        let first = self.first(&rows, areas.list.height.into());
-        self.top.set(Some(first));
-        let list = List { rows: &rows, first, selected, search: &self.search };
-        list.paint_heading(context, areas.heading, buffer);
-        list.paint(context, areas.list, buffer, hits);
     }
+}
+
+/// Cuts the first rows off `rest`, as far as it has them.
+fn take_rows(rest: &mut Rect, rows: u16) -> Rect {
+    let taken = Rect { height: rows.min(rest.height), ..*rest };
+    *rest = Rect { y: taken.bottom(), height: rest.height - taken.height, ..*rest };
+    taken
 }

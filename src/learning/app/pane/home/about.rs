@@ -32,7 +32,7 @@ impl About {
 
         about.text = match row {
             Row::Lesson(lesson) => return Self::of_lesson(context, lesson),
-            Row::Continue(_) => String::new(),
+            Row::Continue(_) | Row::Heading { .. } => String::new(),
             Row::Group { group, is_open } => {
                 about.button = context.text(if *is_open { "home-fold" } else { "home-unfold" });
                 let titles = group.all().map(|it| context.read(&it.spec().title));
@@ -54,6 +54,9 @@ impl About {
                 context.text("home-experiments-about")
             }
             Row::Experiment(experiment) => failures(context, experiment),
+            Row::Sandbox(sandbox) => context.read(&sandbox.spec().summary).to_owned(),
+            Row::File(file) if file.summary.is_empty() => context.text("home-file-about"),
+            Row::File(file) => context.read(&file.summary).replace(char::is_control, " "),
             Row::Practice { is_open } => {
                 about.button = context.text(if *is_open { "home-fold" } else { "home-unfold" });
                 context.text("home-practice-about")
@@ -80,7 +83,10 @@ impl About {
             }
         };
 
-        about.place = results(context, row).unwrap_or_default();
+        about.place = match row {
+            Row::File(file) => file.file_name.replace(char::is_control, " "),
+            _ => results(context, row).unwrap_or_default(),
+        };
         if let Some(kept) = rows::scenario_name(list, row).and_then(|name| list.unfinished(&name)) {
             about.button = context.text("home-go-on");
             about.remark =

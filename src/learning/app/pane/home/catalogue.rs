@@ -7,7 +7,7 @@ use podlab_scenario::Scenario;
 
 use super::cover::Cover;
 use super::rows::{self, Row, heading_title, row_title};
-use super::{about, paths, review, search, totals};
+use super::{about, paths, review, scenarios, search, totals};
 use crate::context::Context;
 use crate::state::course::{self, Group, Heading, Mark};
 use crate::state::lesson_list::LessonListExt;
@@ -28,6 +28,7 @@ pub struct Catalogue {
     found: Option<Vec<Entry>>,
     review: Review,
     experiments: Vec<Entry>,
+    sandboxes: Vec<Entry>,
     practice: Vec<Entry>,
 }
 
@@ -35,7 +36,6 @@ pub struct Catalogue {
 #[serde(rename_all = "camelCase")]
 struct Next {
     button: Button,
-    minutes: u32,
     /// Whether the visitor has never played.
     is_first: bool,
 }
@@ -101,9 +101,11 @@ impl Catalogue {
             total: totals::total(context),
             paths: paths.collect(),
             chapters: groups.iter().map(|group| Chapter::of(context, group, next)).collect(),
-            found: (!search.is_empty()).then(|| entries(search::found(context, search))),
+            found: (!search.is_empty())
+                .then(|| entries(search::found(context, search, scenarios::sandboxes(list)))),
             review: Review::of(context),
             experiments: entries(rows::experiments(list)),
+            sandboxes: entries(scenarios::sandboxes(list)),
             practice: entries(rows::practice(list)),
         }
     }
@@ -123,7 +125,7 @@ impl Next {
             }
         };
         let button = Button::new(label, Command::Play { name: name.to_owned() }).main_if(true);
-        Some(Self { button, minutes: lesson.map_or(0, |it| it.spec().minutes), is_first })
+        Some(Self { button, is_first })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The rows of home: the lessons below their headings, the incidents and the exams.
+//! The rows of home: lessons, scenarios, incidents and exams, and their headings.
 
 use std::sync::{Arc, LazyLock};
 
@@ -14,6 +14,7 @@ use crate::guidance::exam_report::competency_title;
 use crate::state::course::{self, Group, Heading};
 use crate::state::incidents;
 use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::state::scenario_folder::ScenarioFile;
 
 static EXPERIMENTS: LazyLock<Vec<Arc<Scenario>>> =
     LazyLock::new(|| podlab_scenario::catalog::experiments().expect("a test loads them"));
@@ -33,6 +34,14 @@ pub enum Row<'l> {
         is_open: bool,
     },
     Experiment(&'l Arc<Scenario>),
+    Sandbox(&'l Arc<Scenario>),
+    /// A scenario in the current folder.
+    File(Arc<ScenarioFile>),
+    /// The heading of a part of the scenario list, as text ids.
+    Heading {
+        title: &'static str,
+        note: &'static str,
+    },
     /// The heading of the rest.
     Practice {
         is_open: bool,
@@ -61,12 +70,25 @@ pub enum Unfolded {
 
 impl Row<'_> {
     pub fn is_selectable(&self) -> bool {
-        !matches!(self, Self::Group { group, .. } if !matches!(group.heading, Heading::Chapter(..)))
+        match self {
+            Self::Group { group, .. } => matches!(group.heading, Heading::Chapter(..)),
+            Self::Heading { .. } => false,
+            _ => true,
+        }
+    }
+
+    /// Whether it is the row of the scenario list that opens the scenario with this name.
+    pub fn is_scenario(&self, name: &str) -> bool {
+        match self {
+            Self::Experiment(scenario) | Self::Sandbox(scenario) => scenario.name() == name,
+            Self::File(file) => file.name == name,
+            _ => false,
+        }
     }
 }
 
 /// The rows along the chosen path, or without one those of the course.
-pub fn rows(list: &LessonList, unfolded: Unfolded) -> Vec<Row<'_>> {
+pub(super) fn rows(list: &LessonList, unfolded: Unfolded) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
     match list.path {
         // Only a path to a certificate has an exam.
@@ -158,14 +180,19 @@ pub fn results<'l>(list: &'l LessonList, row: &Row<'_>) -> Vec<(&'l str, &'l Exa
     numbered.collect()
 }
 
-/// The name of the scenario that a row opens.
+/// The name of the scenario that a row opens. A file is not opened by its name.
 pub fn scenario_name(list: &LessonList, row: &Row<'_>) -> Option<String> {
     Some(match row {
-        Row::Group { .. } | Row::Extras(_) | Row::Experiments { .. } | Row::Practice { .. } => {
-            return None;
-        }
+        Row::Group { .. }
+        | Row::Heading { .. }
+        | Row::Extras(_)
+        | Row::Experiments { .. }
+        | Row::Practice { .. }
+        | Row::File(_) => return None,
         Row::Continue(name) => (*name).to_owned(),
-        Row::Lesson(scenario) | Row::Experiment(scenario) => scenario.name().to_owned(),
+        Row::Lesson(scenario) | Row::Experiment(scenario) | Row::Sandbox(scenario) => {
+            scenario.name().to_owned()
+        }
         Row::Exam(path) => list.next_draw(|seed| draw::exam_name(path, seed)),
         Row::FullExam(path) => list.next_draw(|seed| draw::full_exam_name(path, seed)),
         Row::Drill(competency, _) => list.next_draw(|seed| draw::drill_name(competency, seed)),
@@ -198,9 +225,14 @@ pub fn row_title(context: &Context<'_>, row: &Row<'_>) -> String {
             context.sentence("home-continue", &[("title", title)])
         }
         Row::Group { group, .. } => heading_title(context, group.heading),
-        Row::Lesson(scenario) | Row::Experiment(scenario) => {
+        Row::Lesson(scenario) | Row::Experiment(scenario) | Row::Sandbox(scenario) => {
             context.read(&scenario.spec().title).to_owned()
         }
+        Row::File(file) => {
+            let title = context.read(&file.title).trim();
+            if title.is_empty() { &file.file_name } else { title }.replace(char::is_control, " ")
+        }
+        Row::Heading { title, .. } => context.text(title),
         Row::Extras(count) => context.locale.with("home-extras", &[("count", (*count).into())]),
         Row::Experiments { .. } => context.text("home-experiments"),
         Row::Practice { .. } => context.text("track-practice"),

@@ -13,9 +13,9 @@ use crate::context::Context;
 /// What a word counts in each of a lesson's [`fields`].
 const WEIGHTS: [u32; 4] = [8, 6, 3, 1];
 
-/// The lessons and exams that have all of these words. Of equal ones, the earlier in the course
-/// comes first.
-pub fn found<'l>(context: &Context<'l>, search: &str) -> Vec<Row<'l>> {
+/// The lessons, experiments, exams and `others` that have all of these words. Of equal ones, the
+/// earlier in the course comes first.
+pub(super) fn found<'l>(context: &Context<'l>, search: &str, others: Vec<Row<'l>>) -> Vec<Row<'l>> {
     let list = context.lesson_list;
     let search = search.to_lowercase();
 
@@ -26,10 +26,14 @@ pub fn found<'l>(context: &Context<'l>, search: &str) -> Vec<Row<'l>> {
     }
 
     let mut found = Vec::new();
-    for row in list.scenarios.iter().map(Row::Lesson).chain(rows::experiments(list)).chain(practice)
-    {
-        let fields = match row {
-            Row::Lesson(lesson) => fields(context, lesson).to_vec(),
+    let lessons = list.scenarios.iter().map(Row::Lesson);
+    for row in lessons.chain(rows::experiments(list)).chain(practice).chain(others) {
+        let fields = match &row {
+            Row::Lesson(lesson) | Row::Sandbox(lesson) => fields(context, lesson).to_vec(),
+            Row::File(file) => {
+                let title = [context.read(&file.title), &file.file_name].join(" ");
+                ["", &title, context.read(&file.summary)].map(str::to_lowercase).to_vec()
+            }
             Row::Experiment(it) => {
                 let [_, title, ..] = fields(context, it);
                 let kind = format!("experiments chaos {}", context.text("home-experiments"));
