@@ -8,7 +8,7 @@ const PICTURE = fileURLToPath(new URL("../docs/pictures/page.png", import.meta.u
 
 await visit({ viewport: { width: 1280, height: 760 }, colorScheme: "light", serviceWorkers: "block" }, async ({ page, url, sees }) => {
   await page.goto(url);
-  await page.getByText("Break a shop").first().click();
+  await page.getByRole("link", { name: "Lab", exact: true }).click();
   // The first click chooses the failure, and the second causes it.
   await page.locator(".lab-row.failure", { hasText: "gets SIGTERM" }).click();
   await page.locator(".lab-row[aria-current=true]", { hasText: "gets SIGTERM" }).click();

@@ -265,7 +265,7 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
   test(`on a ${device}, two clicks lead from home to a Pending Pod and its account`, () =>
     visit(options, async ({ page, url, sees, picture }) => {
       await page.goto(url);
-      await page.getByText("Break a shop").first().click();
+      await page.getByRole("link", { name: "Lab", exact: true }).click();
       const first = page.locator(".lab-row.failure").first();
       await first.waitFor();
       await picture(`lab-list-${device}`);
@@ -337,11 +337,29 @@ test("in the terminal view, lessons are played from home to solved with the mous
     }
 
     await page.reload();
-    await sees("Chapters");
+    await sees("Scenarios");
     await clickButton("Back to the page");
     await sees(`${played.length} of 100 solved`);
   });
 });
+
+test("home offers the lab, the scenarios and the course without scrolling, and the exams inside the course", () =>
+  visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click }) => {
+    await page.goto(url);
+    await sees("Build a shop");
+    assert.deepEqual(await page.locator(".ways h2").allTextContents(), ["Lab", "Scenarios", "Course"]);
+    const choices = await page.locator(".ways").boundingBox();
+    assert.ok(choices.y + choices.height <= 720);
+
+    const exam = page.getByRole("link", { name: "Practice exam: CKAD" });
+    assert.equal(await exam.isVisible(), false);
+    await page.getByText("Exams and practice").click();
+    await exam.waitFor();
+
+    await click("Scenarios");
+    await page.getByRole("link", { name: "Empty sandbox" }).click();
+    await page.getByRole("heading", { level: 1, name: "Empty sandbox" }).waitFor();
+  }));
 
 test("an experiment shows its programme, and an earlier account opens with a click", () =>
   visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, picture }) => {
@@ -367,7 +385,7 @@ test("an experiment is opened from home, changed, run again, saved and passed on
       return Buffer.concat(await (await download.createReadStream()).toArray()).toString();
     };
     await page.goto(url);
-    await click("Run an experiment");
+    await click("Scenarios");
     await page.getByRole("link", { name: "Three ways to get SIGTERM" }).click();
     await page.locator(".lab-row.coming").first().waitFor();
     while (!(await page.locator(".results table").isVisible())) await page.keyboard.press("Enter", { delay: 200 });

@@ -1,13 +1,15 @@
-// Home: what podlab is, a cluster to break, and below it the course, the review and the exams.
+// Home: what podlab is, the three choices and a cluster to break; below them the scenarios and the course.
 
 import { useState } from "preact/hooks";
 import { perform } from "../app.ts";
 import { News, Picture } from "../picture/picture.tsx";
-import type { Catalogue, Chapter, Command, Entry } from "../protocol.ts";
+import type { Catalogue, Chapter, Entry } from "../protocol.ts";
 import { publishedCover } from "../site/cover.ts";
 import { parts } from "../state.ts";
 import { text } from "../texts.ts";
 import { Action, Tabs } from "./action.tsx";
+import { Choices } from "./home-choices.tsx";
+import { Jump, LessonLink } from "./home-links.tsx";
 import { Icon, type IconName, Logo } from "./icon.tsx";
 import { LanguageChoice, Menu } from "./menu.tsx";
 
@@ -30,39 +32,6 @@ const CHAPTER_ICONS: IconName[] = [
 ];
 const MARK_ICONS = { notYet: "circle", begun: "half", solved: "check", mastered: "star" } as const;
 
-/** The address names the lesson, so that a link can be copied or opened in another tab. */
-function LessonLink({
-  name,
-  command,
-  class: look,
-  children,
-}: {
-  name: string;
-  command?: Command;
-  class?: string;
-  children: preact.ComponentChildren;
-}) {
-  const onClick = (event: MouseEvent) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    perform(command ?? { do: "play", name });
-  };
-  return (
-    <a href={`#${encodeURIComponent(name)}`} class={look} onClick={onClick}>
-      {children}
-    </a>
-  );
-}
-
-/** An anchor would be taken for the name of a lesson. */
-function Jump({ to, children }: { to: string; children: preact.ComponentChildren }) {
-  return (
-    <button type="button" class="link" onClick={() => document.getElementById(to)?.focus()}>
-      {children}
-    </button>
-  );
-}
-
 export function Home() {
   const catalogue = parts.catalogue.value;
   const cover = catalogue ? catalogue.cover : publishedCover;
@@ -73,10 +42,8 @@ export function Home() {
           <Logo />
         </div>
         <nav>
-          <Jump to="course">{text("course")}</Jump>
-          {!cover && <Jump to="experiments">{text("experiments")}</Jump>}
-          {!cover && <Jump to="practice">{text("exams")}</Jump>}
-          <LessonLink name="sandbox">{text("sandbox")}</LessonLink>
+          {cover && <Jump to="course">{text("course")}</Jump>}
+          {cover && <LessonLink name="sandbox">{text("sandbox")}</LessonLink>}
           <a href="docs-start-first-workshop.html">{text("teachers")}</a>
           <a href="docs.html">{text("docs")}</a>
           <LanguageChoice />
@@ -93,23 +60,8 @@ export function Home() {
           <Showcase />
         </section>
         {catalogue?.review.start && <Review review={catalogue.review} />}
+        {catalogue && !cover && <Scenarios catalogue={catalogue} />}
         {catalogue && <Course catalogue={catalogue} />}
-        {catalogue && !cover && (
-          <section>
-            <h2 id="experiments" tabIndex={-1}>
-              {text("experiments")}
-            </h2>
-            <Entries entries={catalogue.experiments} class="cards" />
-          </section>
-        )}
-        {catalogue && !cover && (
-          <section>
-            <h2 id="practice" tabIndex={-1}>
-              {text("practice")}
-            </h2>
-            <Entries entries={catalogue.practice} class="cards" />
-          </section>
-        )}
         {catalogue && !catalogue.review.start && <Review review={catalogue.review} />}
       </main>
     </div>
@@ -127,30 +79,21 @@ function Welcome({ next, cover }: Partial<Catalogue>) {
         </h1>
       )}
       <p class="lead">{cover?.summary || text("lead")}</p>
-      <div class="buttons">
-        {next && (
-          <Action button={next.button} class="large">
-            <Icon name="right" />
-          </Action>
-        )}
-        <LessonLink name="lab" class="button large">
-          {text("openLab")}
-        </LessonLink>
-      </div>
-      {next?.isFirst && <p class="small">{text("noAccount", next.minutes)}</p>}
-      <p class="small" hidden={Boolean(cover)}>
-        {text("whatIf")}
-        <Jump to="experiments">{text("runExperiment")}</Jump>
-        <br />
-        {text("preparing")}
-        <Jump to="practice">{text("takeExam")}</Jump>
-        <br />
-        {text("onCall")}
-        <Jump to="practice">{text("takeIncident")}</Jump>
-        <br />
-        {text("following")}
-        <LessonLink name="empty-sandbox">{text("openEmpty")}</LessonLink>
-      </p>
+      {cover ? (
+        <div class="buttons">
+          {next && (
+            <Action button={next.button} class="large">
+              <Icon name="right" />
+            </Action>
+          )}
+          <LessonLink name="lab" class="button large">
+            {text("openLab")}
+          </LessonLink>
+        </div>
+      ) : (
+        <Choices next={next} />
+      )}
+      {next?.isFirst && <p class="small">{text("noAccount")}</p>}
     </div>
   );
 }
@@ -180,7 +123,21 @@ function Showcase() {
   );
 }
 
-function Course({ catalogue: { total, paths, chapters, found } }: { catalogue: Catalogue }) {
+function Scenarios({ catalogue: { experiments, sandboxes } }: { catalogue: Catalogue }) {
+  return (
+    <section class="scenarios">
+      <h2 id="scenarios" tabIndex={-1}>
+        {text("scenarios")}
+      </h2>
+      <h3>{text("experiments")}</h3>
+      <Entries entries={experiments} class="cards" />
+      <h3>{text("sandboxes")}</h3>
+      <Entries entries={sandboxes} class="cards" />
+    </section>
+  );
+}
+
+function Course({ catalogue: { total, paths, chapters, found, practice } }: { catalogue: Catalogue }) {
   const [chosen, choose] = useState<string | null>(null);
   const folding = chapters.filter((chapter) => !chapter.isOpen);
   const open = folding.find(({ title }) => title === chosen) ?? folding.find(({ hasNext }) => hasNext) ?? folding[0];
@@ -228,6 +185,12 @@ function Course({ catalogue: { total, paths, chapters, found } }: { catalogue: C
               <h3>{open.title}</h3>
               <Entries entries={open.entries} class="list" />
             </div>
+          )}
+          {practice.length > 0 && (
+            <details class="practice">
+              <summary>{text("practice")}</summary>
+              <Entries entries={practice} class="cards" />
+            </details>
           )}
         </>
       )}
