@@ -455,7 +455,8 @@ fn images(set: &ReplicaSet) -> impl Iterator<Item = &str> {
 
 impl Denial {
     /// The messages are those of Kubernetes' admission plugins.
-    fn of(message: &str) -> Self {
+    #[must_use]
+    pub fn of(message: &str) -> Self {
         let known = [
             ("exceeded quota", Self::Quota),
             ("failed quota", Self::Unstated),

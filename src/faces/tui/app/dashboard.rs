@@ -257,9 +257,9 @@ fn ask_for_fix(ui: &mut Ui) {
     let has_chosen = ui.active.as_ref().is_some_and(|it| it.view().lab.protection.is_some());
     if has_chosen
         && ui.stack.view() == View::Prevent
-        && with_scene(ui, prevent::chosen).flatten().is_some()
+        && let Some(index) = with_scene(ui, prevent::chosen).flatten()
     {
-        return lab::execute(ui, LabCommand::ApplyProtection);
+        return apply_fix(ui, index);
     }
 
     ui.in_session(|active| active.view_mut().dashboard.fixes.is_wanted = true);
@@ -277,10 +277,16 @@ fn pursue_fix(ui: &mut Ui) {
         Next::Skip => lab::execute(ui, LabCommand::Skip),
         Next::Apply(index) => {
             lab::execute(ui, LabCommand::SetProtection { index, value: None });
-            lab::execute(ui, LabCommand::ApplyProtection);
+            apply_fix(ui, index);
         }
         Next::Refuse(reason) => ui.notifier.show(reason, Meaning::Warning),
     }
+}
+
+fn apply_fix(ui: &mut Ui, index: usize) {
+    let title = with_scene(ui, |scene| fixes::title(scene, index)).flatten();
+    ui.in_session(|active| active.view_mut().dashboard.fixes.applied = title);
+    lab::execute(ui, LabCommand::ApplyProtection);
 }
 
 pub(super) fn has_work(ui: &Ui) -> bool {

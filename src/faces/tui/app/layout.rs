@@ -106,7 +106,7 @@ impl Layout {
         });
         let rows =
             if is_running { borrowed.max(layout.shell.height + RUNNING_ROWS) } else { borrowed };
-        if !outgrows(rows, layout.shell) {
+        if rows <= layout.shell.height {
             return layout;
         }
         Self { shell: split_below(layout.middle(), rows).1, kept: Body::Shortened, ..layout }

@@ -7,8 +7,8 @@ use podlab_app::state::terminals::Terminals;
 use podlab_scenario::{Language, Size, catalog, load};
 use podlab_session::Session;
 
-use super::learner::{Learner, lesson_like};
-use super::{SANDBOX, SMALL, app, plain};
+use super::learner::Learner;
+use super::{LESSON, SANDBOX, SMALL, app, plain};
 use crate::screen::Screen;
 use crate::screen::class::message::MessageLine;
 use crate::screen::class::roster::Roster;
@@ -20,11 +20,6 @@ use crate::screen::ui_command::EditTarget;
 static HALL: LazyLock<Session> = LazyLock::new(|| {
     let lesson = catalog::find("pdu-gone").unwrap().unwrap();
     Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap()
-});
-static LESSON: LazyLock<Session> = LazyLock::new(|| {
-    let mut session = Session::open(lesson_like("sandbox"), 1).unwrap();
-    session.run_for(podlab_engine::SimDuration::from_secs(10));
-    session
 });
 static EXAM: LazyLock<Session> = LazyLock::new(|| {
     let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml"));

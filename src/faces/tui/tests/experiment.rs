@@ -11,14 +11,17 @@ use super::lab::{LARGE, finish_work};
 use super::learner::Learner;
 use crate::app::computer::{save_by_download, take_saved};
 
-fn watch_to_the_end(learner: &mut Learner) {
-    finish_work(learner);
-    for _ in 0..40 {
-        if learner.screen().contains("In all") {
+/// Skips from event to event, and then shows the end of the Prevent tab.
+pub(super) fn watch_to_the_end(learner: &mut Learner) {
+    learner.press("wait:1s esc");
+    for _ in 0..80 {
+        finish_work(learner);
+        let lab = &learner.app.ui.active.as_ref().unwrap().view().lab;
+        if lab.programme().is_some_and(Programme::is_over) {
+            learner.press("tab tab wait:2s end");
             return;
         }
-        learner.press("enter");
-        finish_work(learner);
+        learner.press(">");
     }
     panic!("it does not end\n{}", learner.screen());
 }
@@ -40,25 +43,25 @@ fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     let mut learner = Learner::with(super::app(Language::English, super::plain()), (80, 24));
     shows(&mut learner, "", &["2  Scenarios", "7 experiments"]);
     shows(&mut learner, "2", &["A bad day at the shop"]);
-    shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["web: A Pod gets SIGTERM"]);
+    shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["A Pod gets SIGTERM"]);
     watch_to_the_end(&mut learner);
     insta::assert_snapshot!("end-80x24", learner.screen());
     assert!(learner.app.lesson_list().is_solved("pod-shutdown"));
 
-    shows(&mut learner, "? e", &["# A deleted Pod gets SIGTERM"]);
+    shows(&mut learner, "esc 'edit' enter wait:1s", &["# A deleted Pod gets SIGTERM"]);
     learner.press(
         "ctrl-w 'replicas: 1' enter ctrl-e backspace 3 left left left left left left backspace",
     );
     learner.press("ctrl-s ctrl-x");
-    shows(&mut learner, "", &["Line 26: replcas: 3", "Your text is kept."]);
+    shows(&mut learner, "wait:1s", &["experiment.yaml:26", "replcas"]);
 
-    learner.press("? e wait:1s ctrl-e left left left left left left i ctrl-s ctrl-x");
+    learner.press("'edit' enter wait:1s ctrl-e left left left left left left i ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
     insta::assert_snapshot!("compared-80x24", learner.screen());
 
-    let file = saved(&mut learner, "? s");
+    let file = saved(&mut learner, "esc 'save' enter");
     assert!(file.starts_with("# A deleted Pod") && file.contains("\n  replicas: 3\n"), "{file}");
-    assert!(saved(&mut learner, "? o").contains("<h1>Three ways to get SIGTERM</h1>"));
+    assert!(saved(&mut learner, "'report' enter").contains("<h1>Three ways to get SIGTERM</h1>"));
 }
 
 #[test]
@@ -89,24 +92,25 @@ fn running_the_experiment_of_a_link_again_does_not_make_it_the_learners_attempt(
     let attempt = Learner::at("pod-shutdown", (80, 24)).session().attempt_text();
     let mut learner = opened(&attempt, Opening::Viewed(None));
     let sessions = learner.app.ui.sessions_opened;
-    learner.press("? a");
+    learner.press("'again' enter");
     assert!(learner.app.ui.sessions_opened > sessions && learner.app.is_viewing());
 }
 
 #[test]
 fn the_mistake_in_a_file_is_still_told_after_a_reload_and_when_it_is_saved() {
     let mut learner = Learner::at("pod-shutdown", (80, 24));
-    shows(&mut learner, "? e wait:1s '[' ctrl-s ctrl-x wait:1s", &["The file has a mistake"]);
+    shows(&mut learner, "'edit' enter wait:1s '[' ctrl-s ctrl-x wait:1s", &["invalid YAML"]);
 
     let mut learner = opened(&learner.session().attempt_text(), Opening::Continued);
-    shows(&mut learner, "", &["The file has a mistake"]);
-    shows(&mut learner, "? s", &["It still has its"]);
+    shows(&mut learner, "", &["invalid YAML"]);
+    shows(&mut learner, "'save' enter", &["It still has its"]);
 }
 
 #[test]
-fn an_edit_that_loses_no_request_is_said_to_be_one_run_also_where_the_chart_covers_the_story() {
+fn an_edit_that_loses_no_request_is_said_to_be_one_run() {
     let mut learner = Learner::at("pod-shutdown", (80, 24));
-    learner.press("? e wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
+    learner
+        .press("'edit' enter wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
     shows(&mut learner, "", &["lost 0 of", "lucky"]);
 }
@@ -114,17 +118,20 @@ fn an_edit_that_loses_no_request_is_said_to_be_one_run_also_where_the_chart_cove
 #[test]
 fn a_new_run_waits_for_the_editor_to_close() {
     let mut learner = Learner::at("pod-shutdown", (120, 36));
-    shows(&mut learner, "? e wait:1s '# mine' ctrl-] a", &["# mine", "The editor is still open"]);
+    learner.press("'edit' enter wait:1s '# mine'");
+    shows(&mut learner, "ctrl-] / 'again' enter", &["The editor is still open"]);
+    shows(&mut learner, "'s'", &["# mines"]);
 }
 
 #[test]
-fn a_moment_in_the_chart_leads_to_the_cluster_as_it_was() {
+fn an_event_in_the_timeline_leads_to_the_cluster_as_it_was() {
     let mut learner = Learner::at("pod-shutdown", (120, 36));
-    learner.wait(SimDuration::from_secs(61));
+    learner.pass(61);
     insta::assert_snapshot!("end-120x36", learner.screen());
 
-    let screen = learner.click("Terminating");
-    assert!(learner.session().is_in_the_past() && screen.contains("[Terminating"), "{screen}");
+    learner.click("Timeline");
+    let screen = learner.click("0:30  ");
+    assert!(learner.session().is_in_the_past() && screen.contains("SIGKILL in"), "{screen}");
 }
 
 #[test]
@@ -172,4 +179,32 @@ fn each_failure_of_the_lab_does_the_same_harms_when_it_is_saved_and_run() {
         }
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
+}
+
+#[test]
+fn an_experiment_announces_its_entries_and_keeps_every_result() {
+    let mut learner = Learner::at("broken-service", (80, 24));
+    insta::assert_snapshot!("start-80x24", learner.screen());
+
+    learner.resize(LARGE);
+    learner.pass(15);
+    shows(&mut learner, "", &["no Pod matches", "A Service has the wrong port"]);
+
+    // `podlab run broken-service` prints the same figure.
+    watch_to_the_end(&mut learner);
+    shows(&mut learner, "", &["Both expectations are met.", "no-endpoints", "201"]);
+}
+
+#[test]
+fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
+    let mut learner = Learner::at("broken-service", LARGE);
+    learner.pass(14);
+    learner.run("kubectl set selector service web app=web");
+    learner.pass(12);
+    shows(&mut learner, "esc tab", &["You run kubectl set selector", "are all served again"]);
+
+    learner.press("esc ctrl-z");
+    learner.pass(8);
+    shows(&mut learner, "", &["no Pod matches"]);
+    assert!(!learner.press("tab").contains("You run"), "{}", learner.screen());
 }

@@ -234,7 +234,7 @@ fn why_is_free_wherever_the_story_writes_it_as_code() {
 #[test]
 fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
     for view in ["? t", "? 7", "? 4", "? f"] {
-        let mut learner = Learner::at("sandbox", LARGE);
+        let mut learner = Learner::in_lesson_like("sandbox", LARGE);
         learner.run("kubectl create namespace tea");
         learner.press(view);
         let screen = learner.press("'kubectl get namespace tea -o name' enter wait:1s");

@@ -7,11 +7,11 @@ use podlab_scenario::{Language, catalog};
 use podlab_session::Session;
 
 use super::learner::Learner;
-use super::{LARGE, SMALL, app, plain, sandbox};
+use super::{LARGE, LESSON, SMALL, app, plain};
 use crate::app::App;
 
-fn in_sandbox(size: (u16, u16)) -> Learner {
-    let mut learner = Learner::with(sandbox(plain(), Language::English), size);
+fn in_lesson(size: (u16, u16)) -> Learner {
+    let mut learner = Learner::with(app_at(&LESSON), size);
     learner.session_mut().pace_mut().resume();
     learner
 }
@@ -74,7 +74,7 @@ fn the_habits_of_vim_delete_and_break_nothing() {
         "? ctrl-d enter",
     ];
     for habit in habits {
-        let mut learner = in_sandbox(SMALL);
+        let mut learner = in_lesson(SMALL);
         let pods = |it: &Learner| {
             let pods = it.session().cluster().objects(Kind::Pod);
             pods.iter().map(|pod| (pod.key(), pod.revision())).collect::<Vec<_>>()
@@ -104,7 +104,7 @@ fn a_key_of_the_sheet_works_once_and_then_the_shell_has_the_keyboard() {
 
 #[test]
 fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     let screen = learner.press("? + + - up");
     assert!(screen.contains("PRESS A KEY") && screen.contains("2×"), "{screen}");
     assert!(!learner.press("esc").contains("PRESS A KEY"));
@@ -112,7 +112,7 @@ fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
 
 #[test]
 fn only_what_was_chosen_can_be_deleted() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     assert!(learner.press("? ctrl-d").contains("Choose an object with the arrows first"));
     assert!(learner.press("right ctrl-d").contains("Delete pod"));
     assert!(learner.press("enter").contains("deleted"));
@@ -139,7 +139,7 @@ fn a_number_answers_and_enter_goes_on_but_a_step_never_goes_by_itself() {
 #[test]
 fn the_end_of_a_long_output_is_shown_below_the_task() {
     for size in [SMALL, LARGE] {
-        let mut learner = in_sandbox(size);
+        let mut learner = in_lesson(size);
         let before = learner.panes();
         learner.press("'seq 100; echo the end' enter");
 
@@ -158,7 +158,7 @@ fn the_end_of_a_long_output_is_shown_below_the_task() {
 #[test]
 fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
     for size in [SMALL, LARGE] {
-        let mut learner = in_sandbox(size);
+        let mut learner = in_lesson(size);
         learner.press("'vim a.yaml' enter wait:1s i 'kind: Pod' esc");
 
         let panes = learner.panes();
@@ -175,7 +175,7 @@ fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
 
 #[test]
 fn tab_goes_through_the_views_by_their_names() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     learner.press("?");
     let mut header = || learner.press("tab").lines().next().unwrap().to_owned();
     for name in ["[Requests]", "[Messages]", "[Cluster]"] {
@@ -250,7 +250,7 @@ fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
 
 #[test]
 fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     assert!(learner.click("? help").contains("PRESS A KEY"));
     assert!(learner.click("pause").contains("paused"));
     assert!(!learner.click("back to the shell").contains("PRESS A KEY"));
@@ -260,7 +260,7 @@ fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
 #[test]
 fn the_sheet_opens_in_a_session_that_has_arrived_paused_since_the_last_key() {
     let mut learner = Learner::with(app(Language::English, plain()), LARGE);
-    learner.app.attach(super::SANDBOX.clone());
+    learner.app.attach(LESSON.clone());
     assert!(learner.press("?").contains("PRESS A KEY"));
 }
 
@@ -295,7 +295,7 @@ fn a_question_mark_opens_the_sheet_wherever_it_cannot_be_text() {
         ("'vim a' enter wait:1s", false),
     ] {
         for key in ["?", "？", "f1", "ctrl-]"] {
-            let mut learner = in_sandbox(LARGE);
+            let mut learner = in_lesson(LARGE);
             let screen = learner.press(&format!("{before} {key}"));
             let is_expected = opens || key.len() > 1 && key.is_ascii();
             assert_eq!(screen.contains("PRESS A KEY"), is_expected, "{before} {key}\n{screen}");
@@ -306,7 +306,7 @@ fn a_question_mark_opens_the_sheet_wherever_it_cannot_be_text() {
 #[test]
 fn esc_and_a_letter_that_a_terminal_sends_together_are_two_keys() {
     for before in ["", "? 3", "'docs pvc' enter"] {
-        let mut learner = in_sandbox(LARGE);
+        let mut learner = in_lesson(LARGE);
         learner.press(&format!("{before} alt-s 'sh node-1 hostname'"));
         assert_eq!(typed(&learner), "ssh node-1 hostname", "{before}");
     }
@@ -314,7 +314,7 @@ fn esc_and_a_letter_that_a_terminal_sends_together_are_two_keys() {
 
 #[test]
 fn esc_with_nothing_open_only_says_where_the_keys_are() {
-    let screen = in_sandbox(SMALL).press("esc");
+    let screen = in_lesson(SMALL).press("esc");
     let footer = screen.lines().last().unwrap();
     assert!(footer.contains("keys follow ?") && footer.contains("ctrl-q quit"), "{screen}");
 }
@@ -322,7 +322,7 @@ fn esc_with_nothing_open_only_says_where_the_keys_are() {
 #[test]
 fn the_reference_closes_as_a_pager_does() {
     for key in ["esc", "ctrl-c", "q enter"] {
-        let mut learner = in_sandbox(SMALL);
+        let mut learner = in_lesson(SMALL);
         assert!(learner.press("'docs pvc' enter").contains("DOCS"));
         assert!(!learner.press(key).contains("DOCS"), "{key}");
     }
@@ -330,7 +330,7 @@ fn the_reference_closes_as_a_pager_does() {
 
 #[test]
 fn an_editor_is_left_for_good_with_the_keys_of_the_footer() {
-    let mut learner = in_sandbox(SMALL);
+    let mut learner = in_lesson(SMALL);
     let screen = learner.press("'vim a' enter wait:1s");
     assert!(screen.contains("ctrl-] help  ctrl-] ctrl-q quit"), "{screen}");
     learner.press("ctrl-] ctrl-q enter");

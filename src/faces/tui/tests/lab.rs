@@ -2,10 +2,8 @@
 
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
-use podlab_scenario::Language;
 
 use super::learner::Learner;
-use super::{app, plain};
 
 pub(super) const LARGE: (u16, u16) = (160, 60);
 
@@ -35,9 +33,9 @@ pub(super) fn skip_to_the_end(learner: &mut Learner) {
 }
 
 #[test]
-fn from_home_a_pod_is_pending_after_two_keys() {
-    let mut learner = Learner::with(app(Language::English, plain()), (80, 24));
-    insta::assert_snapshot!("list-80x24", learner.press("x"));
+fn the_first_failure_of_the_list_leaves_a_pod_pending() {
+    let mut learner = Learner::in_lesson_like("lab", (80, 24));
+    insta::assert_snapshot!("list-80x24", learner.press("? x"));
 
     learner.press("enter");
     learner.wait(SimDuration::from_secs(1));
@@ -207,45 +205,4 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         assert!(!pane(&mut learner).contains("timed out"), "{}", learner.screen());
         assert_eq!(learner.panes().side.contains("no room"), is_still_pending);
     }
-}
-
-#[test]
-fn an_experiment_shows_its_programme_and_keeps_every_account() {
-    let mut learner = Learner::at("broken-service", (80, 24));
-    insta::assert_snapshot!("programme-80x24", learner.screen());
-
-    let mut learner = Learner::at("broken-service", LARGE);
-    learner.press("enter");
-    finish_work(&mut learner);
-    assert_says(&mut learner, "Next, at 1:00: A Service has the wrong port");
-    assert_says(&mut learner, "0:10 The Service web now selects a label that no Pod has.");
-
-    for _ in 0..12 {
-        learner.press("enter");
-        finish_work(&mut learner);
-    }
-    assert_says(&mut learner, "Both expectations are met.");
-
-    // `podlab run broken-service` prints the same figure.
-    learner.press("1 enter");
-    assert_says(&mut learner, "Visitors lost 201 of 302 requests.");
-
-    // The programme is the story, so esc does not close it.
-    learner.press("esc esc esc");
-    assert_says(&mut learner, "A Service selects no Pod");
-}
-
-#[test]
-fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
-    let mut learner = Learner::at("broken-service", LARGE);
-    learner.wait(SimDuration::from_secs(14));
-    learner.run("kubectl set selector service web app=web");
-    learner.wait(SimDuration::from_secs(8));
-    assert_says(&mut learner, "You run kubectl set selector service web app=web.");
-    assert_says(&mut learner, "are all served again");
-
-    learner.run("undo");
-    learner.wait(SimDuration::from_secs(8));
-    assert!(!pane(&mut learner).contains("You run"), "{}", learner.screen());
-    assert_says(&mut learner, "so far");
 }

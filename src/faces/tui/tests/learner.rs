@@ -43,7 +43,8 @@ pub(super) struct Panes {
 }
 
 pub(super) fn lesson_like(sandbox: &str) -> Arc<Scenario> {
-    let text = catalog::text_of(sandbox).unwrap().replace("track: sandbox", "track: failures");
+    let text =
+        catalog::find(sandbox).unwrap().unwrap().text.replace("track: sandbox", "track: failures");
     podlab_scenario::load("lesson.yaml", &text).unwrap().into()
 }
 

@@ -105,7 +105,7 @@ fn the_footer_of_a_search_does_not_say_that_enter_runs_the_text() {
 
 #[test]
 fn on_a_node_each_output_counts_by_itself() {
-    let mut learner = Learner::at("sandbox", LARGE);
+    let mut learner = Learner::in_lesson_like("sandbox", LARGE);
     let usual = shell_rows(&learner);
     learner.run("ssh node-1");
     learner.run("seq 100");

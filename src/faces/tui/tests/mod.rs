@@ -85,6 +85,14 @@ static SANDBOX: LazyLock<Session> = LazyLock::new(|| {
     session
 });
 
+/// The same in the layout of a lesson.
+static LESSON: LazyLock<Session> = LazyLock::new(|| {
+    let mut session = Session::open(learner::lesson_like("sandbox"), 1).unwrap();
+    session.run_for(SimDuration::from_secs(10));
+    session.pace_mut().pause();
+    session
+});
+
 fn sandbox(theme: Theme, language: Language) -> App {
     let mut app = app(language, theme);
     app.attach(SANDBOX.clone());

@@ -28,7 +28,8 @@ pub fn of(scene: &Scene<'_>, report: &Report, columns: usize, rows: usize) -> Op
     let ids = Vec::from_iter(ids.filter(|id| seen.insert(*id)).take(rows.saturating_sub(1)));
 
     let period = period(scene, report, recording, &ids);
-    Some(draw(scene, recording, &ids, period, columns))
+    let counted_from = Episode::of(scene).map_or(period.from, |episode| episode.from);
+    Some(draw(scene, recording, &ids, period, counted_from, columns))
 }
 
 pub(super) fn draw(
@@ -36,6 +37,7 @@ pub(super) fn draw(
     recording: &Recording,
     ids: &[LaneId],
     period: Period,
+    counted_from: SimTime,
     columns: usize,
 ) -> TimeChart {
     let lanes = Vec::from_iter(ids.iter().map(|id| live_lane(scene, recording, *id)));
@@ -44,6 +46,7 @@ pub(super) fn draw(
     let frame = LiveFrame {
         frame: Frame { period, zero, marks: &marks, columns },
         lanes: &lanes,
+        counted_from,
         now: scene.now(),
     };
     TimeChart::live(scene.context.locale, recording, &frame)

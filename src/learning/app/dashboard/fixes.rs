@@ -21,6 +21,8 @@ pub struct Fixes {
     series: Option<(u64, Task<Series>)>,
     /// Whether the user has pressed `9` and waits for the comparison.
     pub is_wanted: bool,
+    /// The title of the fix that was applied last.
+    pub applied: Option<String>,
     variants: Variants,
 }
 
@@ -194,6 +196,12 @@ pub fn next(scene: &Scene<'_>) -> Next {
             _ => refuse("dashboard-no-fix-helps"),
         },
     }
+}
+
+/// The title of the alternative with this index.
+pub fn title(scene: &Scene<'_>, index: usize) -> Option<String> {
+    let fix = &comparison(scene)?.alternatives.get(index)?.protection;
+    Some(plan(scene)?.fill(scene.context.locale.read(&fix.title)))
 }
 
 pub(super) fn is_applying(scene: &Scene<'_>) -> bool {

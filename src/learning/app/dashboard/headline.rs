@@ -248,8 +248,12 @@ fn rejected(scene: &Scene<'_>, workload: &Workload, denial: Denial) -> Headline 
 fn service(scene: &Scene<'_>, service: &Service) -> Headline {
     let (context, key) = (&scene.context, &service.id.0);
     let name = ("name", &*key.name);
+    // The endpoints have the wrong port a moment before kube-proxy sends requests to it.
+    let state = scene.state_of(&Subject::Service(key.clone()));
+    let is_misrouted = matches!(state, Some(State::Endpoints { is_misrouted: true, .. }));
+    let wrong = service.links.iter().find(|link| link.state.is_wrong_port());
     let closed =
-        service.links.iter().find(|link| link.state.is_wrong_port()).and_then(|link| link.port);
+        wrong.or(service.links.first().filter(|_| is_misrouted)).and_then(|link| link.port);
 
     let headline = match (service.gap, closed) {
         (Some(Gap::PicksNoPod), _) => {

@@ -79,6 +79,11 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
             plain(left_right, "dashboard-key-event"),
             plain(up_down, "dashboard-key-scroll"),
         ],
+        ScreenName::Prevent
+            if context.active.is_none_or(|active| active.view.lab.plan().is_none()) =>
+        {
+            vec![back, plain(up_down, "dashboard-key-scroll")]
+        }
         ScreenName::Prevent => vec![
             back,
             plain(up_down, "dashboard-key-choose"),

@@ -30,9 +30,7 @@ pub(super) fn headline(scene: &Scene<'_>, plane: &ControlPlane, since: SimTime) 
         ("all", quorum.voters.into()),
         ("needed", quorum.needed.into()),
     ];
-    let message = headline
-        .message
-        .is_none()
+    let message = (quorum.connected < quorum.voters)
         .then(|| scene.context.locale.with("dashboard-members", &members));
     headline.with_message(message).charting(subjects(scene, plane, since))
 }

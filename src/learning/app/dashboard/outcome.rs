@@ -18,6 +18,8 @@ use crate::symbols::Meaning;
 
 /// For this long after an action, Kubernetes may not have reacted yet.
 const REACTION_TIME: SimDuration = SimDuration::from_secs(3);
+/// For this long after a repair, Pods may still start and requests may still fail.
+const RECOVERY_TIME: SimDuration = SimDuration::from_secs(10);
 
 /// Before the first action.
 pub(super) fn idle(scene: &Scene<'_>) -> Headline {
@@ -66,7 +68,8 @@ pub(super) fn of_script(scene: &Scene<'_>, episode: &Episode<'_>) -> Option<Head
                 .with_message(description(scene, episode))
         }
         _ if fixes::is_applying(scene) => {
-            Headline::new(context.text("dashboard-applying"), Meaning::Busy)
+            let fix = scene.active.view.dashboard.fixes.applied.clone();
+            Headline::new(context.text("dashboard-applying"), Meaning::Busy).with_message(fix)
         }
         _ => return None,
     };
@@ -116,7 +119,9 @@ pub(super) fn of(
 ) -> Option<Headline> {
     let recording = scene.recording()?;
     if episode.is_repair(scene) {
-        return (!has_aftermath).then(|| repaired(scene, episode, recording));
+        let is_recovering = has_aftermath && scene.now().since(episode.acted_at) < RECOVERY_TIME;
+        return (!has_aftermath || is_recovering)
+            .then(|| repaired(scene, episode, recording, is_recovering));
     }
 
     let resized = resized(scene, episode, recording);
@@ -167,11 +172,16 @@ fn description(scene: &Scene<'_>, episode: &Episode<'_>) -> Option<String> {
     }
 }
 
-fn repaired(scene: &Scene<'_>, episode: &Episode<'_>, recording: &Recording) -> Headline {
+fn repaired(
+    scene: &Scene<'_>,
+    episode: &Episode<'_>,
+    recording: &Recording,
+    is_recovering: bool,
+) -> Headline {
     let is_running =
         matches!(episode.progress(scene), Some(Progress::Preparing | Progress::Running));
     let requests = recording.requests_in(scene.period_since(episode.from));
-    let headline = if is_running {
+    let headline = if is_running || is_recovering {
         Headline::new(scene.context.text("dashboard-repairing"), Meaning::Busy)
     } else {
         let total = [("lost", requests.lost.into()), ("sent", requests.sent.into())];
@@ -200,6 +210,7 @@ fn resized(scene: &Scene<'_>, episode: &Episode<'_>, recording: &Recording) -> O
                 .context
                 .locale
                 .with("dashboard-scaled", &[name, ("count", after.wanted.into())]),
+            Some(_) if lane.state_before(period.to).has(Ailment::RollingOut) => return None,
             Some(last) => {
                 let took = duration(last.period.to.since(episode.acted_at));
                 scene.context.locale.with("dashboard-rolled-out", &[name, ("time", took.into())])

@@ -268,8 +268,9 @@ fn of_service<'s>(scene: &Scene<'_>, service: &'s Service, group: &Group) -> Opt
     // A Pod without a readiness probe has a closed port for a moment while it starts.
     let has_settled =
         |pod: &PodCard| pod.mark == Mark::Ready && scene.now().since(pod.since) >= START_TIME;
-    let has_wrong_port = service.has_wrong_port()
-        && (is_misrouted || group.workloads.iter().flat_map(|it| &it.pods).all(has_settled));
+    let has_wrong_port = is_misrouted
+        || service.has_wrong_port()
+            && group.workloads.iter().flat_map(|it| &it.pods).all(has_settled);
 
     let is_broken = has_wrong_port
         || matches!(service.gap, Some(Gap::PicksNoPod | Gap::NoPort(_) | Gap::Missing));

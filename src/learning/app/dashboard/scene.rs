@@ -12,9 +12,10 @@ use podlab_picture::lane::Lane;
 use podlab_picture::pod::PodCard;
 use podlab_picture::quota::Quota;
 use podlab_picture::service::Service;
-use podlab_picture::workload::Workload;
+use podlab_picture::workload::{Denial, Workload};
 use podlab_picture::{Mark, Options, Picture};
 use podlab_scenario::failure::workload_of;
+use podlab_session::RolloutStatus;
 
 use super::{Selection, duration};
 use crate::context::Context;
@@ -57,9 +58,10 @@ impl<'a> Scene<'a> {
         let named = selection.into_iter().flat_map(|it| [&it.key].into_iter().chain(&it.owner));
         let kept = named.filter(|key| key.kind != Kind::Node).cloned().collect();
         let mut options = Options { kept, ..Options::default() };
-        let picture = scene::picture(context, &active.session, &mut options, None);
+        let mut picture = scene::picture(context, &active.session, &mut options, None);
 
         let cluster = active.session.cluster();
+        mark_blocked_rollouts(&mut picture, cluster);
         let mut scene = Self { context: *context, active, cluster, picture, selected: None };
         scene.selected = selection.and_then(|it| scene.follow(it)).or_else(|| scene.first_object());
         Some(scene)
@@ -75,6 +77,10 @@ impl<'a> Scene<'a> {
     }
 
     fn follow(&self, selection: &Selection) -> Option<ObjectKey> {
+        if let Some(pod) = self.new_pending_pod(selection) {
+            return Some(pod.id.0.clone());
+        }
+
         let key = &selection.key;
         if self.cluster.object(key).is_some()
             || self.master(key).is_some()
@@ -87,6 +93,15 @@ impl<'a> Scene<'a> {
         let staying = workload.pods.iter().filter(|pod| pod.mark != Mark::Terminating);
         let newest = staying.max_by_key(|pod| pod.placed_at.unwrap_or(self.picture.now));
         Some(newest.map_or(&workload.id, |pod| &pod.id).0.clone())
+    }
+
+    /// A running Pod cannot become Pending, so an action on it leaves a new Pod without a node.
+    /// That is the Pod which the user wants to inspect.
+    fn new_pending_pod(&self, selection: &Selection) -> Option<&PodCard> {
+        let step = self.steps().get(selection.steps..)?.last()?;
+        let workload = self.workload(selection.owner.as_ref()?)?;
+        let is_refused = |pod: &&PodCard| pod.node.is_none() && !pod.refusals.is_empty();
+        workload.pods.iter().filter(is_refused).find(|pod| pod.since >= step.at)
     }
 
     /// The picture starts with the workload that clients reach.
@@ -254,6 +269,20 @@ impl<'a> Scene<'a> {
 }
 
 #[must_use]
+/// The picture shows a refusal only if a replica is missing. A rollout can lack its extra Pod.
+fn mark_blocked_rollouts(picture: &mut Picture, cluster: &Cluster) {
+    let groups = picture.bands.iter_mut().flat_map(|band| &mut band.groups);
+    for workload in groups.flat_map(|group| &mut group.workloads) {
+        if workload.id.kind == Kind::Deployment
+            && workload.missing == 0
+            && let Some(RolloutStatus::CreateFailed(message)) =
+                cluster.rollout_status(&workload.id.0)
+        {
+            workload.denial = Some(Denial::of(&message));
+        }
+    }
+}
+
 pub fn node_key(name: &str) -> ObjectKey {
     ObjectKey::new(Kind::Node, "", name)
 }

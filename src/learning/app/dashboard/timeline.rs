@@ -21,7 +21,7 @@ pub fn chart(scene: &Scene<'_>, columns: usize, rows: usize) -> Option<TimeChart
     let skipped = subjects.len().saturating_sub(rows.saturating_sub(1));
     let ids = Vec::from_iter(subjects.iter().skip(skipped).filter_map(|it| recording.find(it)));
     let period = chart::covering(recording.from, recording.until, recording);
-    Some(chart::draw(scene, recording, &ids, period, columns))
+    Some(chart::draw(scene, recording, &ids, period, period.from, columns))
 }
 
 /// What happened, oldest first, including what lies after the viewed instant.

@@ -139,7 +139,9 @@ fn draw_pods(pen: &mut Pen<'_>, scene: &Scene<'_>, workload: &Workload, form: Po
                 } else {
                     detail
                 };
-                pen.sheet.fills.push((Rect { height: 2, ..cell }, Tint::of(pod.mark)));
+                if look.symbols.has_tints {
+                    pen.sheet.fills.push((Rect { height: 2, ..cell }, Tint::of(pod.mark)));
+                }
                 pen.write(cell, name);
                 pen.write(Rect { y: cell.y + 1, ..cell }, status);
                 pen.place(Rect { height: 2, ..cell }, &pod.id);

@@ -30,8 +30,11 @@ use podlab_app::lab::account;
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::target::Target;
 use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_app::why::Situation;
+use podlab_explain::diagnosis::Subject;
 use podlab_model::{Kind, ObjectKey};
 
 use super::ui_command::UiCommand;
@@ -98,6 +101,14 @@ fn item_of(key: &ObjectKey) -> TopologyItem {
     }
 }
 
+/// Until the user selects something, *why* is about whatever is wrong.
+fn unselected_problem(context: &ScreenContext<'_>) -> Option<Subject> {
+    if context.active?.view().dashboard.selection.is_some() {
+        return None;
+    }
+    Situation::of(context)?.subject(&[])
+}
+
 fn select(item: &TopologyItem) -> Vec<UiCommand> {
     let key = match item {
         TopologyItem::Component { node, .. } => Some(node_key(node)),
@@ -149,6 +160,11 @@ impl Screen for DashboardScreen {
                 let lesson = context.active.and_then(|active| account::lesson(context, active));
                 return Vec::from_iter(lesson.map(|name| UiCommand::Visit(name.to_owned())));
             }
+            Action::Why if let Some(subject) = unselected_problem(context) => {
+                UiCommand::Why(subject)
+            }
+            // Users of vim press ctrl-d to scroll. Deleting has a number.
+            Action::Delete => return Vec::new(),
             Action::Focus(_) | Action::Enter | Action::Dashboard(_) | Action::Paste(_) => {
                 return Vec::new();
             }

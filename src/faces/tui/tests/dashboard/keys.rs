@@ -2,9 +2,9 @@
 
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
-use podlab_session::Input;
 use podlab_engine::Seed;
 use podlab_model::{Kind, Pod};
+use podlab_session::Input;
 
 use super::{LAB, Learner, open};
 use crate::capture::screenshot::{Keys, run_keys_on};
@@ -42,6 +42,22 @@ fn a_letter_starts_a_command_and_none_of_its_signs_is_an_action() {
 
     user.press("down");
     assert_eq!(user.front(), ScreenName::Dashboard);
+}
+
+#[test]
+fn the_habits_of_vim_change_nothing() {
+    for habit in ["esc ctrl-d enter", "esc ':q' enter", "esc 'dd' enter", "esc enter enter"] {
+        let mut user = open(&LAB, SMALL);
+        user.press(habit);
+        user.pass(2);
+        assert_eq!(user.step_count(), 0, "{habit}\n{}", user.screen());
+    }
+}
+
+#[test]
+fn a_command_stays_in_sight_with_its_output() {
+    let screen = open(&LAB, SMALL).press("'kubectl get pod tea' enter wait:1s");
+    assert!(screen.contains("get pod tea") && screen.contains("NotFound"), "{screen}");
 }
 
 #[test]
@@ -99,4 +115,17 @@ fn scripted_keys_keep_their_meaning() {
     run_keys_on(&mut user.app, Keyboard::Script, Keys::parse("2").unwrap(), SMALL);
     assert_eq!(user.front(), ScreenName::Topology);
     assert_eq!(user.step_count(), 0);
+}
+
+#[test]
+fn from_home_a_pod_is_pending_after_two_keys() {
+    let app = crate::tests::app(podlab_scenario::Language::English, crate::tests::plain());
+    let mut user = Learner::with(app, SMALL);
+    insta::assert_snapshot!("healthy-80x24", user.press("1"));
+
+    user.press("4");
+    user.pass(10);
+    insta::assert_snapshot!("pending-80x24", user.screen());
+    user.resize(crate::tests::LARGE);
+    insta::assert_snapshot!("pending-120x36", user.screen());
 }

@@ -53,7 +53,7 @@ impl Learner {
     }
 
     /// Lets simulated time pass, without testing any fix meanwhile.
-    fn pass(&mut self, seconds: u64) {
+    pub(super) fn pass(&mut self, seconds: u64) {
         let active = self.app.ui.active.as_mut().unwrap();
         while active.view().lab.is_skipping() {
             active.with_lab(|lab, session| lab.work(session));

@@ -2,10 +2,10 @@
 
 use podlab_app::lab::saving::Saved;
 use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_session::Cluster;
 use podlab_lab::Programme;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::{Run, load};
+use podlab_session::Cluster;
 use podlab_session::Session;
 
 use super::{BOOKSHOP, LAB, open};

@@ -165,6 +165,46 @@ fn two_masters_off_lose_the_quorum_and_one_key_restores_it() {
 }
 
 #[test]
+fn enter_explains_the_pod_that_the_action_has_left_pending() {
+    let mut user = open(&LAB, SIZES[0]);
+    user.press("4");
+    user.pass(3);
+    let screen = user.press("enter");
+    assert!(screen.contains("Pending") && screen.contains("cpu"), "{screen}");
+}
+
+#[test]
+fn a_rollout_that_a_quota_blocks_is_not_reported_as_finished() {
+    let mut user = open(&LAB, SIZES[0]);
+    user.move_to("down", Kind::ResourceQuota, "shop");
+    user.press("2");
+    user.pass(20);
+    let headline = user.report().headline.clone();
+    assert_eq!(headline.meaning, Meaning::Bad, "{}", user.screen());
+    assert!(headline.message.unwrap().contains("exceeded quota"));
+
+    user.press("0");
+    user.pass(30);
+    assert_eq!(user.report().headline.meaning, Meaning::Good, "{}", user.screen());
+}
+
+#[test]
+fn a_wrong_port_is_named_at_once_and_its_repair_never_looks_failed() {
+    let mut user = open(&LAB, SIZES[0]);
+    user.press("up 2");
+    user.pass(1);
+    assert!(user.report().headline.text.contains("9999"), "{}", user.screen());
+
+    user.pass(10);
+    user.press("0");
+    for _ in 0..15 {
+        user.pass(1);
+        assert!(!user.report().headline.text.contains("fail"), "{}", user.screen());
+    }
+    assert_eq!(user.report().headline.meaning, Meaning::Good, "{}", user.screen());
+}
+
+#[test]
 fn the_grace_period_counts_down_and_a_second_key_forces_the_deletion() {
     let mut user = open(&LAB, SIZES[0]);
     user.run("kubectl run stubborn --image=busybox:1.36 -- sleep 1000");

@@ -22,6 +22,8 @@ pub struct LiveFrame<'a> {
     pub frame: Frame<'a>,
     /// The row of requests follows them.
     pub lanes: &'a [LiveLane],
+    /// Requests that failed earlier are drawn, but not counted.
+    pub counted_from: SimTime,
     pub now: SimTime,
 }
 
@@ -47,7 +49,7 @@ impl TimeChart {
         let painter = Painter { locale, recording, scale: &scale, past };
 
         let mut rows = Vec::from_iter(live.lanes.iter().map(|lane| painter.lane(lane)));
-        rows.push(painter.requests());
+        rows.push(painter.requests(live.counted_from));
 
         let marks = marks.iter().map(|mark| Label {
             cell: scale.cell(mark.at).min(cells - 1),
@@ -128,7 +130,7 @@ impl Painter<'_> {
     }
 
     /// All clients in one row.
-    fn requests(&self) -> Row {
+    fn requests(&self, counted_from: SimTime) -> Row {
         let name = self.locale.text("lab-who-requests");
         let lanes = Vec::from_iter(self.recording.clients.iter().map(|client| client.lane));
         if lanes.is_empty() {
@@ -137,9 +139,20 @@ impl Painter<'_> {
             return Row { pieces, ..Row::named(name) };
         }
 
-        let lost = count(self.recording.requests_in(self.past).lost);
+        let since = |from| self.recording.requests_in(Period { from, to: self.past.to });
+        let lost = count(since(counted_from).lost);
         let note = self.locale.sentence("dashboard-lane-failed", &[("count", &lost)]);
-        Row { pieces: joined(&self.row(&lanes).1, self.present()), note, ..Row::named(name) }
+
+        // The recording ends a loss only after a quiet time, but the counts show it at once.
+        let mut cells = self.row(&lanes).1;
+        let drawn = self.present().min(cells.len());
+        let after = |cell: usize| since(self.scale.end_of(cell));
+        let last_loss = (0..drawn).find(|cell| after(*cell).lost == 0);
+        if let Some(last) = last_loss.filter(|cell| after(*cell).sent > 0) {
+            let served = Piece { cells: 1, look: Look::Served, label: String::new() };
+            cells[last + 1..drawn].fill(served);
+        }
+        Row { pieces: joined(&cells, self.present()), note, ..Row::named(name) }
     }
 
     /// A row with a piece for each cell. Those after the viewed instant are empty.
