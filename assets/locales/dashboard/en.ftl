@@ -396,3 +396,42 @@ dashboard-palette-lesson = Open the lesson about this failure
 dashboard-palette-reference = Open the Kubernetes reference
 dashboard-palette-language = Change the language
 dashboard-palette-restart = Restart with a fresh cluster
+
+## The plain mode
+
+dashboard-scale-up = scale up
+dashboard-scale-down = scale down
+dashboard-raise-limit = raise the limit
+dashboard-lower-limit = lower the limit
+dashboard-plain-intro = `objects` lists what you can break, and `select NAME` shows its numbered actions. `headline` and `chart` describe the result.
+dashboard-plain-help =
+    - `objects`, `select NAME`, `actions`: list the objects, select one, list its actions again
+    - `1` to `4`, `+`, `-`: break or scale the selected object
+    - `0`, `9`: repair the failure; apply the best tested fix and try the same failure again
+    - `headline`, `chart`: the result in one sentence; what changed, and when
+dashboard-plain-selected = Selected: { $name }
+dashboard-plain-select-first = Select an object first. `objects` lists them.
+dashboard-plain-no-match = No object has that name. `objects` lists them.
+dashboard-plain-which = Several objects match. Select one of them:
+dashboard-plain-no-action = The selected object has no action with that number. `actions` lists them.
+dashboard-plain-unavailable = { $action } (not available)
+dashboard-plain-headline = Status: { $text }
+dashboard-plain-no-chart = The chart starts with your first action.
+dashboard-plain-chart = Chart from { $from } to { $to }:
+dashboard-plain-row = { $name }: { $items }.
+dashboard-plain-mark = { $name } at { $time }
+dashboard-plain-command = a command
+dashboard-plain-state = { $state } from { $time }
+dashboard-plain-absent = absent
+
+## The web app. These wordings name no key, so the plain mode uses some of them too.
+
+dashboard-idle-message-on-page = It is only a simulation: you can repair a failure, and undo any action.
+dashboard-no-repair-on-page = podlab has no repair for this. Ask why it fails, or undo your last action.
+dashboard-no-fix-helps-on-page = None of the tested fixes helps.
+dashboard-data-advice-on-page = No repair restores lost data. Only undo does.
+dashboard-data-after-repair-on-page = The repair did not restore the data. Only undo does.
+dashboard-idle-on-page = Everything is healthy. Click an object to break it
+dashboard-prevent-it-on-page = Prevent it with { $fix }.
+dashboard-best-fix-on-page = The best tested fix is { $fix }.
+dashboard-needs-power-on-page = { $name } is powered off. Power it on first.

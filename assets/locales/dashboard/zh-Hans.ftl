@@ -352,3 +352,42 @@ dashboard-palette-lesson = 打开关于这个故障的课程
 dashboard-palette-reference = 打开 Kubernetes 参考资料
 dashboard-palette-language = 切换语言
 dashboard-palette-restart = 用全新的集群重新开始
+
+## The plain mode
+
+dashboard-scale-up = 增加副本
+dashboard-scale-down = 减少副本
+dashboard-raise-limit = 提高上限
+dashboard-lower-limit = 降低上限
+dashboard-plain-intro = `objects` 列出可以弄坏的对象，`select 名称` 显示它的编号操作。`headline` 和 `chart` 描述结果。
+dashboard-plain-help =
+    - `objects`、`select 名称`、`actions`：列出对象、选择一个、再次列出它的操作
+    - `1` 到 `4`、`+`、`-`：弄坏选中的对象，或调整它的规模
+    - `0`、`9`：修复故障；应用测试过的最佳解决办法，再试一次同样的故障
+    - `headline`、`chart`：用一句话说明结果；什么在何时改变了
+dashboard-plain-selected = 已选择：{ $name }
+dashboard-plain-select-first = 请先选择一个对象。`objects` 会列出它们。
+dashboard-plain-no-match = 没有这个名称的对象。`objects` 会列出所有对象。
+dashboard-plain-which = 有多个对象匹配，请选择其中一个：
+dashboard-plain-no-action = 选中的对象没有这个编号的操作。`actions` 会列出它的操作。
+dashboard-plain-unavailable = { $action }（当前不可用）
+dashboard-plain-headline = 状态：{ $text }
+dashboard-plain-no-chart = 图表从你的第一个操作开始。
+dashboard-plain-chart = { $from } 到 { $to } 的图表：
+dashboard-plain-row = { $name }：{ $items }。
+dashboard-plain-mark = { $time } { $name }
+dashboard-plain-command = 一条命令
+dashboard-plain-state = { $time } 起 { $state }
+dashboard-plain-absent = 不存在
+
+## The web app. These wordings name no key, so the plain mode uses some of them too.
+
+dashboard-idle-message-on-page = 这只是模拟：你可以修复故障，也可以撤销任何操作。
+dashboard-no-repair-on-page = podlab 无法修复这个问题。你可以查看原因，或撤销上一个操作。
+dashboard-no-fix-helps-on-page = 测试过的解决办法都没有帮助。
+dashboard-data-advice-on-page = 修复无法找回丢失的数据。只有撤销操作才能找回。
+dashboard-data-after-repair-on-page = 修复没有找回数据。只有撤销操作才能找回。
+dashboard-idle-on-page = 一切正常。点击一个对象来弄坏它
+dashboard-prevent-it-on-page = 采用“{ $fix }”可以预防。
+dashboard-best-fix-on-page = 测试过的解决办法中，“{ $fix }”效果最好。
+dashboard-needs-power-on-page = { $name } 已断电。请先开启电源。

@@ -352,3 +352,42 @@ dashboard-palette-lesson = 開啟關於這個故障的課程
 dashboard-palette-reference = 開啟 Kubernetes 參考資料
 dashboard-palette-language = 切換語言
 dashboard-palette-restart = 用全新的叢集重新開始
+
+## The plain mode
+
+dashboard-scale-up = 增加副本
+dashboard-scale-down = 減少副本
+dashboard-raise-limit = 提高上限
+dashboard-lower-limit = 降低上限
+dashboard-plain-intro = `objects` 列出可以弄壞的物件，`select 名稱` 顯示它的編號操作。`headline` 和 `chart` 描述結果。
+dashboard-plain-help =
+    - `objects`、`select 名稱`、`actions`：列出物件、選取一個、再次列出它的操作
+    - `1` 到 `4`、`+`、`-`：弄壞選取的物件，或調整它的規模
+    - `0`、`9`：修復故障；套用測試過的最佳解法，再試一次同樣的故障
+    - `headline`、`chart`：用一句話說明結果；什麼在何時改變了
+dashboard-plain-selected = 已選取：{ $name }
+dashboard-plain-select-first = 請先選取一個物件。`objects` 會列出它們。
+dashboard-plain-no-match = 沒有這個名稱的物件。`objects` 會列出所有物件。
+dashboard-plain-which = 有多個物件符合，請選取其中一個：
+dashboard-plain-no-action = 選取的物件沒有這個編號的操作。`actions` 會列出它的操作。
+dashboard-plain-unavailable = { $action }（目前無法使用）
+dashboard-plain-headline = 狀態：{ $text }
+dashboard-plain-no-chart = 圖表從你的第一個操作開始。
+dashboard-plain-chart = { $from } 到 { $to } 的圖表：
+dashboard-plain-row = { $name }：{ $items }。
+dashboard-plain-mark = { $time } { $name }
+dashboard-plain-command = 一個指令
+dashboard-plain-state = { $time } 起 { $state }
+dashboard-plain-absent = 不存在
+
+## The web app. These wordings name no key, so the plain mode uses some of them too.
+
+dashboard-idle-message-on-page = 這只是模擬：你可以修復故障，也可以復原任何操作。
+dashboard-no-repair-on-page = podlab 無法修復這個問題。你可以查看原因，或復原上一個操作。
+dashboard-no-fix-helps-on-page = 測試過的解法都沒有幫助。
+dashboard-data-advice-on-page = 修復無法找回遺失的資料。只有復原操作才能找回。
+dashboard-data-after-repair-on-page = 修復沒有找回資料。只有復原操作才能找回。
+dashboard-idle-on-page = 一切正常。點選一個物件來弄壞它
+dashboard-prevent-it-on-page = 採用「{ $fix }」可以預防。
+dashboard-best-fix-on-page = 測試過的解法中，「{ $fix }」效果最好。
+dashboard-needs-power-on-page = { $name } 已斷電。請先開啟電源。

@@ -15,6 +15,7 @@ use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::command_line;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
+use podlab_model::ObjectKey;
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
@@ -153,13 +154,10 @@ pub(super) fn take_line(ui: &mut Ui, line: &str) -> bool {
     true
 }
 
-pub(super) fn execute(ui: &mut Ui, command: Command) {
+pub(crate) fn execute(ui: &mut Ui, command: Command) {
     focus_cluster(ui);
     match command {
-        Command::Select(key) => {
-            let selection = with_scene(ui, |scene| scene.selection_of(&key));
-            ui.in_session(|active| active.view_mut().dashboard.selection = selection);
-        }
+        Command::Select(key) => select(ui, &key),
         Command::Numbered(number) => act(ui, |scene| actions::choose(scene, number)),
         Command::Scale { is_up } => act(ui, |scene| actions::scale(scene, is_up)),
         Command::Inject { failure, is_aimed } => {
@@ -203,6 +201,11 @@ pub(super) fn execute(ui: &mut Ui, command: Command) {
             ui.stack.push(Box::new(Menu::new(ui.locale.text("dashboard-leave"), items)));
         }
     }
+}
+
+pub(crate) fn select(ui: &mut Ui, key: &ObjectKey) {
+    let selection = with_scene(ui, |scene| scene.selection_of(key));
+    ui.in_session(|active| active.view_mut().dashboard.selection = selection);
 }
 
 fn with_scene<R>(ui: &Ui, read: impl FnOnce(&Scene<'_>) -> R) -> Option<R> {
@@ -289,17 +292,25 @@ fn apply_fix(ui: &mut Ui, index: usize) {
     lab::execute(ui, LabCommand::ApplyProtection);
 }
 
-pub(super) fn has_work(ui: &Ui) -> bool {
+pub(crate) fn has_work(ui: &Ui) -> bool {
     let view = ui.active.as_ref().map(ActiveSession::view);
-    is_shown(ui) && view.is_some_and(|view| view.dashboard.fixes.has_work(&view.lab))
+    view.is_some_and(|view| {
+        let fixes = &view.dashboard.fixes;
+        fixes.is_wanted || is_shown(ui) && fixes.has_work(&view.lab)
+    })
 }
 
-pub(super) fn work(ui: &mut Ui) {
+pub(crate) fn work(ui: &mut Ui) {
     if !has_work(ui) {
         return;
     }
     let Some(active) = &mut ui.active else { return };
-    ui.is_dirty |= active.with_fixes(|fixes, lab, _| fixes.work(lab));
+    if dashboard::is_shown(active) {
+        ui.is_dirty |= active.with_fixes(|fixes, lab, _| fixes.work(lab));
+    } else {
+        // In the web app and the plain mode, the lab itself compares the fixes for its account.
+        active.with_lab(|lab, session| lab.work(session));
+    }
 
     if active.view().dashboard.fixes.is_wanted {
         pursue_fix(ui);

@@ -102,7 +102,7 @@ impl PlainMode {
                 blocks.extend(self.run_in_shell(app, typed).map(Block::Text))
             }
             ("", _) => {}
-            ("help" | "?", "") => blocks = from_markdown(&app.ui.locale.text("plain-help")),
+            ("help" | "?", "") => blocks = help(app),
             ("quit", "") => app.ui.execute(UiCommand::Quit),
             ("home" | "language", "") => {
                 app.ui.execute(if word == "home" {
@@ -160,6 +160,9 @@ impl PlainMode {
             (word, rest) if let Some(answer) = self.exam.command(app, word, rest) => {
                 blocks = answer
             }
+            (word, rest) if let Some(answer) = self.results.command(app, word, rest) => {
+                blocks = answer
+            }
             ("keys", keys) => blocks.push(press_keys(app, keys)),
             // Quotes are the shell's to read.
             ("why", words) if !words.contains(['\'', '"']) => {
@@ -210,6 +213,12 @@ impl PlainMode {
         }
         (!app.is_running() && !is_continued).then(|| clock(app))
     }
+}
+
+fn help(app: &App) -> Vec<Block> {
+    let is_sandbox = app.session().is_some_and(|session| session.lesson().is_sandbox());
+    let ids = ["plain-help"].into_iter().chain(is_sandbox.then_some("dashboard-plain-help"));
+    ids.flat_map(|id| from_markdown(&app.ui.locale.text(id))).collect()
 }
 
 /// Stories and messages recommend keys such as `? x`, which was `esc x` up to 0.5. Typed as a

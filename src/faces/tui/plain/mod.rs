@@ -5,6 +5,7 @@
 //! of a lesson.
 
 mod commands;
+mod dashboard;
 mod editor;
 mod exam;
 mod programme;
@@ -23,7 +24,6 @@ use podlab_app::compat::console::ConsoleOutput;
 use podlab_app::compat::text_view;
 use podlab_app::compat::text_view::Device;
 use podlab_app::guidance::{shortcut, unmet};
-use podlab_app::lab::plain::PrintedAccount;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::story::{self, Part};
 use podlab_app::screen_name::ScreenName;
@@ -49,7 +49,7 @@ pub struct PlainMode {
     printed_output: Option<PrintedOutput>,
     shell: shell::Shell,
     exam: exam::Exam,
-    account: PrintedAccount,
+    results: dashboard::PrintedResults,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
     is_on_screen: bool,
     printed_class_status: Vec<String>,
@@ -132,7 +132,7 @@ impl PlainMode {
         blocks.extend(self.new_output(active));
         blocks.extend(from_shell);
         blocks.extend(story);
-        blocks.extend(self.account.news(&context));
+        blocks.extend(self.results.news(&context));
         blocks.extend(self.exam.poll(&context));
         blocks.extend(self.new_unmet(&context, lesson));
         blocks.extend(self.new_shortcut(&context));

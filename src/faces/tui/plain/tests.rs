@@ -200,3 +200,76 @@ fn the_plain_mode_runs_a_failure_again_with_a_value_of_the_learners() {
         assert!(transcript.contains(expected), "{expected}\n{transcript}");
     }
 }
+
+#[track_caller]
+fn assert_has(transcript: &str, expected: &[&str]) {
+    for text in expected {
+        assert!(transcript.contains(text), "{text}\n{transcript}");
+    }
+}
+
+#[test]
+fn an_object_is_selected_by_name_broken_and_repaired() {
+    let mut learner = Learner::new();
+    assert_has(&learner.types(&["lab"]), &["`objects`", "`select NAME`"]);
+    assert_has(&learner.types(&["help"]), &["`headline`, `chart`"]);
+    let listed = ["select pod/web-", "select pvc/", "select quota/", "select node/master-3"];
+    assert_has(&learner.types(&["objects"]), &listed);
+    assert_has(&learner.types(&["select web"]), &["select deployment/web", "select service/web"]);
+    assert_has(
+        &learner.types(&["select svc/web"]),
+        &["Selected: service/web", "1: wrong selector"],
+    );
+
+    let broken = learner.types(&["1", "wait 10s"]);
+    assert_has(&broken, &["Status: web has no endpoints", "0: restore the selector"]);
+    let chart = learner.types(&["chart"]);
+    assert_has(&chart, &["no-endpoints at 0:0", "served from 0:0", ", failed"]);
+    assert!(!chart.contains(|sign| ('─'..='◿').contains(&sign)), "{chart}");
+
+    assert_has(&learner.types(&["0", "wait 10s"]), &["Status: Repaired"]);
+}
+
+#[test]
+fn scaling_is_undone_and_a_counter_does_not_repeat_the_headline() {
+    let mut learner = Learner::new();
+    let replicas = "get deployment web -o jsonpath='replicas={.spec.replicas}'";
+    learner.types(&["lab", "select deployment/web"]);
+    assert_has(&learner.types(&["+", replicas]), &["replicas=3"]);
+    assert_has(&learner.types(&["undo", "resume", replicas]), &["replicas=2"]);
+
+    assert_has(&learner.types(&["4", "wait 10s"]), &["Status: Pending for", "Insufficient cpu"]);
+    let later = learner.types(&["wait 5s", "wait 1m"]);
+    assert!(!later.contains("Status:"), "{later}");
+    assert_has(&learner.types(&["headline"]), &["Status: Pending for 1m"]);
+}
+
+#[test]
+fn the_best_fix_is_applied_and_the_failure_is_injected_again() {
+    let mut learner = Learner::new();
+    learner.types(&["lab", "actions", "1", "wait 10s"]);
+    assert_has(&learner.types(&["9", "wait 40s"]), &["preStop hook", "no request failed"]);
+}
+
+#[test]
+fn a_number_does_nothing_without_a_selection_or_says_why_not() {
+    let mut learner = Learner::new();
+    assert_has(&learner.types(&["lab", "1"]), &["Select an object first"]);
+    assert_has(&learner.types(&["select nonsense"]), &["No object has that name"]);
+    assert_has(&learner.types(&["0"]), &["nothing to repair"]);
+    assert_has(&learner.types(&["2"]), &["Select an object first"]);
+
+    learner.types(&["select master-2", "1"]);
+    assert_has(&learner.types(&["actions"]), &["1: power on", "2: cut network (not available)"]);
+    assert_has(&learner.types(&["2"]), &["master-2 is powered off"]);
+}
+
+#[test]
+fn lessons_and_the_loop_of_bash_keep_their_words() {
+    let lesson = Learner::new().types(&["pending-cpu", "objects", "9"]);
+    assert_has(&lesson, &["$ objects", "There is no such option"]);
+    assert!(!lesson.contains("`select NAME`"), "{lesson}");
+
+    let shell = Learner::new().types(&["sandbox", "select name in a b"]);
+    assert!(!shell.contains("No object"), "{shell}");
+}

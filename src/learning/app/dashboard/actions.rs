@@ -8,7 +8,7 @@ use super::scene::{Role, Scene};
 use crate::lab::state::LabCommand;
 use crate::lab::words;
 
-pub use super::scaling::{scale, scale_label};
+pub use super::scaling::{ScaleChoice, scale, scale_choices, scale_label};
 
 /// In a larger cluster, an action is checked only when the user chooses it.
 const CHECKED_PODS_MAX: usize = 300;

@@ -8,7 +8,7 @@ use super::episode::Episode;
 use super::masters;
 use super::report::Report;
 use super::scene::{Role, Scene};
-use crate::lab::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
+use crate::lab::time_chart::{Frame, Label, LiveFrame, LiveLane, Mark, TimeChart};
 
 /// The lengths of the time axis, in seconds. It takes the first that is long enough.
 const LENGTHS: [u64; 9] = [20, 40, 60, 120, 240, 420, 900, 1_800, 3_600];
@@ -134,6 +134,14 @@ fn marks(scene: &Scene<'_>, period: Period) -> Vec<Mark> {
     marks.retain(|mark| period.contains(mark.at));
     marks.stable_sort_by_key(|mark| mark.at);
     marks
+}
+
+/// The text of a mark without the arrow that it starts with.
+#[must_use]
+pub fn mark_name(mark: &Label) -> &str {
+    let mut signs = mark.text.chars();
+    signs.next();
+    signs.as_str()
 }
 
 /// The Services that select a workload.

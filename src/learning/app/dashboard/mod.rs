@@ -18,6 +18,7 @@
 //! | `headline` `masters` `outcome` | a problem, the control plane and a finished episode in words |
 //! | [`report`] [`chart`] | the headline that is shown, and its lanes over time |
 //! | [`fixes`] [`prevent`] | tests fixes in the background, and compares them |
+//! | [`objects`] | the objects that can be selected, by name |
 //! | [`palette`] | everything that can be searched with `/` |
 //! | [`timeline`] | the events of the whole session |
 
@@ -29,6 +30,7 @@ pub mod fixes;
 mod headline;
 pub mod keys;
 mod masters;
+pub mod objects;
 mod outcome;
 pub mod palette;
 pub mod panel;

@@ -15,6 +15,7 @@ use super::repair;
 use super::scene::Scene;
 use super::{headline, one_line, outcome};
 use crate::lab::words::count;
+use crate::locale::Locale;
 use crate::symbols::{Meaning, Symbols};
 
 /// A report is worked out again after this much simulated time, or when an object changes.
@@ -93,6 +94,16 @@ impl Report {
         match &*cached {
             Some((known, report)) if *known == key => Arc::clone(report),
             _ => Arc::clone(&cached.insert((key, Arc::new(Self::work_out(scene)))).1),
+        }
+    }
+
+    /// The headline, followed by the number of other problems if there are any.
+    #[must_use]
+    pub fn headline_with_more(&self, locale: &Locale) -> String {
+        let text = &self.headline.text;
+        match self.more {
+            0 => text.clone(),
+            more => format!("{text} {}", locale.with("dashboard-more", &[("count", more.into())])),
         }
     }
 

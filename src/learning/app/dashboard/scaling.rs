@@ -44,6 +44,27 @@ pub fn scale_label(scene: &Scene<'_>) -> Option<(&'static str, String)> {
     })
 }
 
+/// One direction of scaling, for the faces that offer each on its own.
+pub struct ScaleChoice {
+    pub key: &'static str,
+    pub is_up: bool,
+    pub label: String,
+}
+
+#[must_use]
+pub fn scale_choices(scene: &Scene<'_>) -> Vec<ScaleChoice> {
+    let ids: &[&str] = match target(scene) {
+        Some(Target::Replicas(_)) => &["dashboard-scale-up", "dashboard-scale-down"],
+        Some(Target::Limit(..)) => &["dashboard-raise-limit", "dashboard-lower-limit"],
+        Some(Target::Nodes) => &["dashboard-action-add-node"],
+        None => &[],
+    };
+    let directions = ids.iter().zip([("+", true), ("-", false)]);
+    directions
+        .map(|(id, (key, is_up))| ScaleChoice { key, is_up, label: scene.context.text(id) })
+        .collect()
+}
+
 /// # Errors
 /// Why the key does nothing for this selection.
 pub fn scale(scene: &Scene<'_>, is_up: bool) -> Effect {

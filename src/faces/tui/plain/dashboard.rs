@@ -1,0 +1,195 @@
+//! The dashboard's words, such as `select` and `headline`, and its keys typed as lines.
+
+use podlab_app::action::Action;
+use podlab_app::context::Context;
+use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::{Command, actions, keys, objects};
+use podlab_app::lab::plain::PrintedAccount;
+use podlab_app::plain::block::Block;
+use podlab_app::plain::dashboard as sentences;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_model::ObjectKey;
+
+use crate::app::{App, dashboard, lab};
+
+/// `9` gives up after this many slices of the comparison, so that the next line is always read.
+const FIX_SLICES_MAX: usize = 10_000;
+
+/// What has been printed about the failures in a session.
+#[derive(Default)]
+pub(super) struct PrintedResults {
+    account: PrintedAccount,
+    has_greeted: bool,
+    selected: Option<ObjectKey>,
+    headline: Option<Gist>,
+    /// The simulated second, and the number of steps, when the headline was last looked at.
+    checked_at: Option<(u64, usize)>,
+}
+
+/// A headline without its figures, so that a counter in it does not print it again each second.
+#[derive(PartialEq)]
+struct Gist {
+    words: String,
+    steps: usize,
+}
+
+enum Request<'l> {
+    Objects,
+    Select(&'l str),
+    Actions,
+    Headline,
+    Chart,
+    Key(Command),
+}
+
+impl<'l> Request<'l> {
+    fn parse(word: &str, rest: &'l str) -> Option<Self> {
+        Some(match (word, rest) {
+            ("objects" | "select", "") => Self::Objects,
+            // `select NAME in WORDS` is a loop of bash.
+            ("select", name) if name.split_whitespace().nth(1) != Some("in") => Self::Select(name),
+            ("actions", "") => Self::Actions,
+            ("headline", "") => Self::Headline,
+            ("chart", "") => Self::Chart,
+            ("0" | "1" | "2" | "3" | "4" | "9" | "+" | "-", "") => {
+                match keys::of_sign(ScreenName::Dashboard, word.chars().next()?)? {
+                    Action::Dashboard(command) => Self::Key(command),
+                    _ => return None,
+                }
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl PrintedResults {
+    /// `None` in a lesson, and for a line that is not for the dashboard.
+    pub(super) fn command(&mut self, app: &mut App, word: &str, rest: &str) -> Option<Vec<Block>> {
+        let request = Request::parse(word, rest)?;
+        let lesson = app.session()?.lesson();
+        let is_answer = matches!(request, Request::Key(_)) && lesson.shown_question().is_some();
+        if !lesson.is_sandbox() || is_answer {
+            return None;
+        }
+
+        let context = app.ui.context(ScreenName::Lesson);
+        let scene = Scene::of(&context)?;
+        let say = |id| vec![Block::Text(context.text(id))];
+        Some(match request {
+            Request::Objects => {
+                let keys = objects::all(&scene);
+                sentences::choices(scene, keys)
+            }
+            Request::Select(name) => match &objects::find(&scene, name)[..] {
+                [] => say("dashboard-plain-no-match"),
+                [key] => self.select(app, key.clone()),
+                several => {
+                    [say("dashboard-plain-which"), sentences::choices(scene, several.to_vec())]
+                        .concat()
+                }
+            },
+            Request::Actions => match scene.selected {
+                Some(key) => self.select(app, key),
+                None => say("dashboard-plain-select-first"),
+            },
+            Request::Headline => {
+                let report = Report::of(&scene);
+                self.headline = Some(Gist::of(&scene, &report));
+                let hint =
+                    podlab_app::dashboard::fixes::hint(&scene).map(|(it, _)| Block::Text(it));
+                sentences::headline(&scene, &report).into_iter().chain(hint).collect()
+            }
+            Request::Chart => sentences::chart(&scene),
+            // An action never hits an object that was not announced.
+            Request::Key(Command::Numbered(_) | Command::Scale { .. })
+                if !has_selected(&context) =>
+            {
+                say("dashboard-plain-select-first")
+            }
+            Request::Key(Command::Numbered(number)) if number > actions::numbered(&scene).len() => {
+                say("dashboard-plain-no-action")
+            }
+            Request::Key(command) => press(app, command),
+        })
+    }
+
+    fn select(&mut self, app: &mut App, key: ObjectKey) -> Vec<Block> {
+        dashboard::select(&mut app.ui, &key);
+        let Some(scene) = Scene::of(&app.ui.context(ScreenName::Lesson)) else { return Vec::new() };
+        self.selected.clone_from(&scene.selected);
+        self.checked_at = None;
+        sentences::selection(&scene).into_iter().chain(sentences::actions(&scene)).collect()
+    }
+
+    /// What has not been printed yet.
+    pub(super) fn news(&mut self, context: &Context<'_>) -> Vec<Block> {
+        let mut blocks = self.account.news(context);
+        let Some(active) = context.active.filter(|it| it.session.lesson().is_sandbox()) else {
+            return blocks;
+        };
+        if !std::mem::replace(&mut self.has_greeted, true) {
+            blocks.push(Block::Text(context.text("dashboard-plain-intro")));
+        }
+
+        // Scripts that never select anything get no headlines.
+        let now =
+            (active.session.now().as_micros() / 1_000_000, active.view().lab.monitor.steps().len());
+        if has_selected(context)
+            && self.checked_at.replace(now) != Some(now)
+            && let Some(scene) = Scene::of(context)
+        {
+            blocks.extend(self.changes(&scene));
+        }
+        blocks
+    }
+
+    fn changes(&mut self, scene: &Scene<'_>) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        if self.selected != scene.selected {
+            self.selected.clone_from(&scene.selected);
+            blocks.extend(sentences::selection(scene));
+        }
+
+        let report = Report::of(scene);
+        let gist = Some(Gist::of(scene, &report));
+        if self.headline != gist {
+            self.headline = gist;
+            blocks.extend(sentences::headline(scene, &report));
+        }
+        blocks
+    }
+}
+
+impl Gist {
+    fn of(scene: &Scene<'_>, report: &Report) -> Self {
+        // Only a word that starts with a digit is a figure: `master-2` is a name.
+        let pieces = report.headline.text.split(|sign: char| !sign.is_ascii_graphic());
+        let names = pieces.filter(|word| !word.starts_with(|sign: char| sign.is_ascii_digit()));
+        let chinese = report.headline.text.chars().filter(|sign| !sign.is_ascii());
+        let words = String::from_iter(names) + &String::from_iter(chinese);
+        Self { words, steps: scene.steps().len() }
+    }
+}
+
+fn has_selected(context: &Context<'_>) -> bool {
+    context.active.is_some_and(|active| active.view().dashboard.selection.is_some())
+}
+
+/// There are no frames between which the lab could work, so the command is finished here.
+fn press(app: &mut App, command: Command) -> Vec<Block> {
+    let ui = &mut app.ui;
+    dashboard::execute(ui, command);
+    for _ in 0..FIX_SLICES_MAX {
+        lab::finish_skip(ui);
+        if !dashboard::has_work(ui) {
+            break;
+        }
+        dashboard::work(ui);
+    }
+
+    let refusal = ui.notifier.dismiss();
+    let context = ui.context(ScreenName::Lesson);
+    Vec::from_iter(refusal.map(|it| Block::Text(sentences::without_keys(&context, &it.text))))
+}
