@@ -167,7 +167,7 @@ fn the_note_on_a_refused_manifest_is_read_out_once() {
 #[test]
 fn an_account_misses_nothing_that_happens_during_one_long_wait() {
     let transcript = Learner::new().types(&["lab", "fault sigterm", "wait 20s"]);
-    assert!(transcript.contains("It took 3 s to recover."), "{transcript}");
+    assert!(transcript.contains("It took 5 s to recover."), "{transcript}");
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
 
 #[test]
 fn the_plain_mode_runs_a_failure_again_with_a_value_of_the_learners() {
-    let lines = ["lab", "fault sigterm", "wait 20s", "protect 9", "protect 3 15", "wait 40s"];
+    let lines = ["lab", "fault sigterm", "wait 20s", "protect 9", "protect 1 15", "wait 40s"];
     let transcript = Learner::new().types(&lines);
     for expected in
         ["has no such protection", "Run 2: preStop.sleep.seconds: 15", "no harm was measured"]

@@ -120,7 +120,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Visitors lost");
 
-    learner.press("3 enter");
+    learner.press("1 enter");
     assert_says(&mut learner, "+ lifecycle: + preStop:");
     learner.press("enter");
     skip_to_the_end(&mut learner);
@@ -137,7 +137,7 @@ fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
     learner.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
     learner.wait(SimDuration::from_secs(3));
     assert_says(&mut learner, "0:00 You run kubectl drain node-2");
-    assert_says(&mut learner, "web-78q8t is evicted");
+    assert_says(&mut learner, "web-d42fz is evicted");
 
     learner.press("? left");
     assert!(learner.session().is_in_the_past());

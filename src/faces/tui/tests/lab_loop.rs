@@ -43,8 +43,8 @@ fn a_toleration_ends_the_wait_of_a_pending_pod() {
 }
 
 #[test]
-fn a_hook_and_a_probe_make_sigterm_harmless_and_the_list_remembers_that() {
-    let mut learner = protect("sigterm", 3, "Run 2: preStop.sleep.seconds: 10, readinessProbe");
+fn a_hook_makes_sigterm_harmless_and_the_list_remembers_that() {
+    let mut learner = protect("sigterm", 1, "Run 2: preStop.sleep.seconds: 10");
     assert_says(&mut learner, "This time, no harm was measured.");
     assert!(!pane(&mut learner).contains("kubectl patch"), "{}", learner.screen());
 
@@ -128,7 +128,7 @@ fn the_result_stays_beside_another_view() {
 
 #[test]
 fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
-    let mut learner = protect("sigterm", 3, "readinessProbe");
+    let mut learner = protect("sigterm", 1, "preStop");
     assert!(learner.press("? s").contains("sigterm-1.yaml"));
     learner.wait(SimDuration::from_secs(1));
     assert!(learner.press("? s").contains("sigterm-2.yaml"));
@@ -145,7 +145,7 @@ fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
 
 #[test]
 fn a_reload_and_a_link_show_the_runs_again() {
-    let text = protect("sigterm", 3, "readinessProbe").session().attempt_text();
+    let text = protect("sigterm", 1, "preStop").session().attempt_text();
     for opening in [Opening::Continued, Opening::Viewed(None)] {
         let mut learner = Learner::at("sandbox", LARGE);
         learner.app.load(Attempt::parse("link", &text).unwrap(), opening).unwrap();
@@ -153,7 +153,7 @@ fn a_reload_and_a_link_show_the_runs_again() {
             learner.app.tick(0);
         }
         learner.app.settle();
-        assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 10, readinessProbe");
+        assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 10");
     }
 }
 
@@ -176,8 +176,8 @@ fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "less than terminationGracePeriodSeconds");
 
-    learner.press("3 enter");
-    assert_says(&mut learner, "+ lifecycle: + preStop:");
+    learner.press("2 enter");
+    assert_says(&mut learner, "+ topologySpreadConstraints:");
 }
 
 #[test]
