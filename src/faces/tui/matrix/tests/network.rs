@@ -62,7 +62,7 @@ fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
         let shown = super::seen(&run, &options, size);
         assert!(
             shown.contains("control plane")
-                && ["pods 3 of 8", "pods 3/8"].iter().any(|it| shown.contains(it)),
+                && ["pods 4 of 8", "pods 4/8"].iter().any(|it| shown.contains(it)),
             "{shown}"
         );
         assert_eq!(shown.matches("→ db").count(), 2, "{shown}");
