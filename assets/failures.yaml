@@ -203,8 +203,16 @@
   run: ["fault KillContainer ${namespace}/${pod} ${container}"]
   protections:
   - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
-  - *replicas
-  - *min-replicas
+  - title:
+      en: ${twoMore} replicas
+      zh-Hant: ${twoMore} 個副本
+      zh-Hans: ${twoMore} 个副本
+    say:
+      en: A crash fails only the requests that go to that Pod. With more replicas, its share is smaller.
+      zh-Hant: 當掉只會讓送往該 Pod 的請求失敗。副本越多，它分到的請求就越少。
+      zh-Hans: 崩溃只会让发往该 Pod 的请求失败。副本越多，它分到的请求就越少。
+    needs: [scalable, service]
+    run: [{spec: {replicas: "${twoMore}"}}]
   lesson: crash-loop
 
 - name: crash-loop
@@ -1344,7 +1352,17 @@
   run: ["fault FillDisk ${node}"]
   undo: ["fault FreeDisk ${node}"]
   watch: 40s
-  protections: [*replicas]
+  protections:
+  - *replicas
+  - title:
+      en: a critical priority class
+      zh-Hant: 關鍵等級的 PriorityClass
+      zh-Hans: 关键级别的 PriorityClass
+    say:
+      en: The kubelet never evicts a critical Pod to free disk space. The disk stays full, and other Pods are still evicted, so use this sparingly.
+      zh-Hant: kubelet 不會為了釋出磁碟空間而驅逐關鍵 Pod。磁碟仍然是滿的，其他 Pod 也仍會被驅逐，所以請謹慎使用。
+      zh-Hans: kubelet 不会为了释放磁盘空间而驱逐关键 Pod。磁盘仍然是满的，其他 Pod 也仍会被驱逐，所以请谨慎使用。
+    run: [{pod: {priorityClassName: system-cluster-critical}}]
   lesson: evicted
 
 - name: kubelet-stopped

@@ -160,6 +160,12 @@ spec:
       template:
         metadata: {labels: {app: worker}}
         spec:
+          # A failure of node-2 then hits one web Pod and no other workload.  # lab only
+          affinity:  # lab only
+            nodeAffinity:  # lab only
+              preferredDuringSchedulingIgnoredDuringExecution:  # lab only
+              - weight: 100  # lab only
+                preference: {matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [b]}]}  # lab only
           containers: [{name: worker, image: "lab/worker:1", resources: {requests: {cpu: 100m}}}]
   - apiVersion: v1
     kind: Service
@@ -173,11 +179,12 @@ spec:
       template:
         metadata: {labels: {app: db}}
         spec:
+          # A disk stays in its zone, and only zone a has a second node to which db could move.  # lab only
           affinity:  # lab only
-            podAntiAffinity:  # lab only
+            nodeAffinity:  # lab only
               preferredDuringSchedulingIgnoredDuringExecution:  # lab only
               - weight: 100  # lab only
-                podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}  # lab only
+                preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node-1]}]}  # lab only
           containers:
           - name: db
             image: "redis:8"

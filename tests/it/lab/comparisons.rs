@@ -62,8 +62,11 @@ fn in_the_lab_each_protection_helps_or_does_not_as_its_text_says() {
     }
     insta::assert_snapshot!(table);
 
-    // Three masters are the fix for these, and the lab has them.
-    assert_eq!(without_fix, ["master-down", "leader-cut-off", "api-server-down", "etcd-slow"]);
+    // The fixes for these are a probe, several replicas and three masters, which the lab has.
+    assert_eq!(
+        without_fix,
+        ["crash", "master-down", "leader-cut-off", "api-server-down", "etcd-slow"]
+    );
     assert!(without_impact.iter().all(|name| *name == "api-server-down"), "{without_impact:?}");
 }
 

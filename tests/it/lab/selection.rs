@@ -137,13 +137,13 @@ fn api_server_down_and_etcd_slow_hit_only_the_selected_master() {
 #[slow]
 #[test]
 fn the_fixes_of_the_failures_that_the_lab_survives_help_a_smaller_cluster() {
-    let text = kiosk("podlab/web", "", 2).replace(
+    let text = kiosk("podlab/web", "", 10).replace(
         "'}]\n          \n",
         "', readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}}]\n",
     );
     let run = open(&text);
 
-    for name in ["api-server-down", "etcd-slow", "not-ready"] {
+    for name in ["api-server-down", "etcd-slow", "not-ready", "crash"] {
         let plan = plan(name, run.cluster()).unwrap();
         let baseline = Rehearsal::new(run.cluster(), &plan).finish().unwrap().outcome;
         let comparison =
