@@ -171,7 +171,7 @@ fn the_app_asks_before_it_downloads_what_a_command_wants_and_asks_once() {
     // The enter of a command that was typed ahead is no answer.
     let mut terminal = start();
     terminal
-        .sees("~ $")
+        .sees("Cluster")
         .types(&apply)
         .sees("Download a file?")
         .types("ls\r\x03")
@@ -189,7 +189,7 @@ fn the_app_asks_before_it_downloads_what_a_command_wants_and_asks_once() {
     // The file is kept, and the answer for the whole site too.
     drop(terminal);
     let mut terminal = start();
-    terminal.sees("~ $").types(&apply).sees("namespace/shop created");
+    terminal.sees("Cluster").types(&apply).sees("namespace/shop created");
     terminal.types(&format!("kubectl apply -f {address}/none.yaml\r")).sees("status code=404");
     assert_eq!(asked.try_iter().collect::<Vec<_>>(), ["/none.yaml"]);
 }

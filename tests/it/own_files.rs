@@ -226,7 +226,7 @@ fn an_attempt_without_a_noted_folder_is_resumed_only_with_the_files_that_it_has(
         store_attempt(&data, &[copy_of("a", "mine"), made], 0);
 
         let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
-        terminal.sees("~ $").types("echo has $(ls). end$?\r").sees("end0");
+        terminal.sees("Cluster").types("echo has $(ls). end$?\r").sees("end0");
         assert!(terminal.screen().contains(expected), "{}", terminal.screen());
     }
 }
@@ -237,7 +237,7 @@ fn each_folder_has_its_own_attempt() {
     let data = with_files(&[("one/a", "a"), ("two/b", "b")]);
     let play = |options: &str, line: &str| {
         let mut terminal = Terminal::start(data.path(), &format!("play empty-sandbox{options}"));
-        terminal.sees("~ $").types(&format!("{line}; quit\r")).ends();
+        terminal.sees("Cluster").types(&format!("{line}; quit\r")).ends();
     };
 
     play(" --files app/one", "echo first > made");
@@ -256,7 +256,7 @@ fn the_warning_that_nothing_is_saved_outlasts_the_notice_about_copied_files() {
     fs::write(data.path().join("attempts"), "").unwrap();
 
     let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
-    terminal.sees("~ $").types("typed").sees("typed");
+    terminal.sees("Cluster").types("typed").sees("typed");
 
     assert!(terminal.screen().contains("cannot be saved"), "{}", terminal.screen());
 }
@@ -300,7 +300,7 @@ fn a_saved_file_follows_the_disk_after_a_resume() {
     }
 
     let mut terminal = Terminal::start(data.path(), "play empty-sandbox --files app");
-    terminal.sees("~ $").types("echo $(cat a b) end$?\r").sees("end0");
+    terminal.sees("Cluster").types("echo $(cat a b) end$?\r").sees("end0");
 
     assert!(terminal.screen().contains("third third"), "{}", terminal.screen());
 }
@@ -357,9 +357,12 @@ fn the_attempt_of_a_renamed_folder_is_named_and_can_be_resumed() {
     let play = "play empty-sandbox --files shop";
     Terminal::start(data.path(), play).sees(&name).types("quit\r").ends();
     let resume = format!("{play} --resume {name}");
-    Terminal::start(data.path(), &resume).sees("~ $").types("echo more >> made; quit\r").ends();
+    Terminal::start(data.path(), &resume).sees("Cluster").types("echo more >> made; quit\r").ends();
 
-    Terminal::start(data.path(), play).sees("~ $").types("echo $(cat made)\r").sees("work more");
+    Terminal::start(data.path(), play)
+        .sees("Cluster")
+        .types("echo $(cat made)\r")
+        .sees("work more");
     assert!(file.path().exists());
 }
 
@@ -383,7 +386,7 @@ fn a_folder_in_which_git_ignores_everything_is_named() {
     let data = with_files(&[(".git/HEAD", ""), (".gitignore", "out/*\n"), ("out/a.yaml", "")]);
 
     Terminal::start(data.path(), "play empty-sandbox --files app/out")
-        .sees("~ $")
+        .sees("Cluster")
         .sees("Git ignores every file in app/out");
 }
 

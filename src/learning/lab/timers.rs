@@ -7,7 +7,7 @@ use podlab_model::coordination::Lease;
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::time::sim_time;
-use podlab_model::{Kind, ObjectKey, Pod};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use crate::recorder::toleration_of;
 
@@ -44,7 +44,7 @@ pub fn of_pod(cluster: &Cluster, key: &ObjectKey) -> Option<Timer> {
     let object = cluster.object(key)?;
     let pod = object.get::<Pod>().filter(|pod| pod.node().is_some() && !pod.is_terminal())?;
 
-    if let Some(deadline) = &pod.metadata.deletion_timestamp {
+    if let Some(deadline) = &pod.metadata.common().deletion_timestamp {
         // A kubelet that is unreachable never learns of the deletion.
         let timer = Timer { kind: TimerKind::Sigkill, ends_at: sim_time(deadline.0) };
         return Some(timer).filter(|_| !is_silent(cluster, pod.node_name()));

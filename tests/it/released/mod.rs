@@ -331,10 +331,10 @@ fn a_class_keeps_its_own_pace_and_its_roster() {
 fn the_lab_goes_on_and_offers_to_repair_only_the_failure_that_is_left() {
     let data = V0_5.data_folder("lab-1");
     let mut terminal = Terminal::start(data.path(), "play lab");
-    terminal.sees("You are back at 1:33").types("\x1bx");
+    terminal.sees("You are back at 1:33").sees("roll back").types("0");
 
-    terminal.sees("Repair: A container keeps").sees("enter repair it");
-    assert_eq!(terminal.screen().matches("Repair:").count(), 1, "{}", terminal.screen());
+    terminal.sees("kubectl rollout undo").sees("Repaired").types("0");
+    terminal.sees("There is nothing to repair");
 }
 
 #[slow]

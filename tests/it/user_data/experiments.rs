@@ -24,7 +24,7 @@ spec:
 
 fn play(folder: &Path) -> Terminal {
     let mut terminal = Terminal::start(folder, "play e.yaml");
-    terminal.sees("$");
+    terminal.sees("Cluster");
     terminal
 }
 

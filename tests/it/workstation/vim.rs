@@ -9,7 +9,7 @@ use crate::harness::{Terminal, slow};
 fn the_keys_and_options_that_vim_lacks_are_named() {
     let data = TempDir::new().unwrap();
     let mut terminal = Terminal::start(data.path(), "play empty-sandbox");
-    terminal.sees("~ $").types("seq 3 > notes; vim notes\r").sees("3L, 6B");
+    terminal.sees("Cluster").types("seq 3 > notes; vim notes\r").sees("3L, 6B");
 
     for (keys, name) in [
         ("cgn", "the command gn"),

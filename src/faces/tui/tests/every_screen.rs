@@ -47,7 +47,7 @@ fn under(session: Option<&Session>, screen: impl Screen + 'static) -> Learner {
 /// A learner at this screen, and how many others lie between it and the shell.
 fn opened(screen: ScreenName) -> (Learner, usize) {
     use ScreenName as S;
-    let (lesson, sandbox) = (Some(&*LESSON), Some(&*SANDBOX));
+    let lesson = Some(&*LESSON);
     let (keys, between) = match screen {
         S::Home => return (after(None, ""), 0),
         S::Roster => return (under(None, Roster::default()), 0),
@@ -55,11 +55,11 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Hall => return (after(Some(&HALL), "? 2"), 0),
         S::Rack => return (after(Some(&HALL), "? 2 ? right enter"), 0),
         S::Server => return (after(Some(&HALL), "? 2 ? right enter enter"), 1),
-        S::Dashboard => return (after(sandbox, ""), 0),
-        S::Timeline => return (after(sandbox, "tab"), 0),
-        S::Prevent => return (after(sandbox, "tab tab"), 0),
-        S::Views => return (after(sandbox, "tab tab tab tab"), 0),
-        S::Inspector => return (after(sandbox, "enter"), 0),
+        S::Dashboard => ("", 0),
+        S::Timeline => ("tab", 0),
+        S::Prevent => ("tab tab", 0),
+        S::Views => ("tab tab tab tab", 0),
+        S::Inspector => ("enter", 0),
         S::Message => return (under(lesson, MessageLine::new("Ada".into())), 0),
         S::Editor => {
             return (under(lesson, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
@@ -107,7 +107,11 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Command => ("? :", 0),
         S::Filter => ("? 3 /", 1),
     };
-    (after(lesson, keys), between)
+    (after(if is_on_dashboard(screen) { Some(&*SANDBOX) } else { lesson }, keys), between)
+}
+
+fn is_on_dashboard(screen: ScreenName) -> bool {
+    screen.is_dashboard_tab() || screen == ScreenName::Inspector
 }
 
 fn is_open(learner: &Learner, screen: ScreenName) -> bool {
@@ -122,6 +126,8 @@ fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
     // The two homes have no shell.
     let screens = S::ALL.into_iter().filter(|it| !matches!(it, S::Home | S::Roster));
     for (screen, line) in screens.zip(lines.into_iter().cycle()) {
+        // On the dashboard, q asks whether to quit.
+        let line = if is_on_dashboard(screen) && line == "quota" { "xargs" } else { line };
         let (mut learner, between) = opened(screen);
         assert!(is_open(&learner, screen), "{screen:?}\n{}", learner.screen());
 

@@ -112,7 +112,8 @@ fn an_edit_that_loses_no_request_is_said_to_be_one_run() {
     learner
         .press("'edit' enter wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
-    shows(&mut learner, "", &["lost 0 of", "lucky"]);
+    let words = Vec::from_iter(learner.screen().split_whitespace().map(str::to_owned)).join(" ");
+    assert!(words.contains("lost 0 of") && words.contains("lucky"), "{words}");
 }
 
 #[test]

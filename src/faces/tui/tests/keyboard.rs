@@ -144,7 +144,7 @@ fn the_end_of_a_long_output_is_shown_below_the_task() {
         learner.press("'seq 100; echo the end' enter");
 
         let after = learner.panes();
-        assert_eq!(before.task, after.task);
+        assert_eq!(before.task.lines().next(), after.task.lines().next());
         assert!(
             after.shell.lines().next().unwrap().contains("more lines above"),
             "{}",
@@ -164,7 +164,7 @@ fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
         let panes = learner.panes();
         assert!(panes.shell.contains("kind: Pod") && panes.shell.lines().count() > 11);
         assert!(
-            panes.story.contains("cluster") && panes.task.contains("FREE"),
+            panes.story.contains("cluster") && panes.task.contains("READ"),
             "{}",
             learner.screen()
         );

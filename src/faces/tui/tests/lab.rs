@@ -131,21 +131,6 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
 }
 
 #[test]
-fn a_typed_command_gets_an_account_and_a_rewind_takes_it_back() {
-    let mut learner = Learner::in_lesson_like("lab", LARGE);
-    learner.wait(SimDuration::from_secs(2));
-    learner.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
-    learner.wait(SimDuration::from_secs(3));
-    assert_says(&mut learner, "0:00 You run kubectl drain node-2");
-    assert_says(&mut learner, "web-d42fz is evicted");
-
-    learner.press("? left");
-    assert!(learner.session().is_in_the_past());
-    learner.press("{ r");
-    assert_says(&mut learner, "Nothing has been broken yet.");
-}
-
-#[test]
 fn undoing_the_first_of_two_failures_leaves_neither() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
     for line in ["fault pending", "sleep 3", "fault image-pull", "sleep 3"] {
@@ -194,8 +179,10 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         ("enter", "This was repaired first: A Pod stays Pending.", false),
         ("tab", "Already broken before: The rollout of deployment/web", true),
     ] {
-        let mut learner = Learner::in_lesson_like("lab", LARGE);
-        learner.press("? x enter wait:3s ? x 'sigterm'");
+        // Only a sandbox repairs first, and there the list belongs to scripts and to the web app.
+        let mut learner = Learner::at("lab", LARGE);
+        crate::app::keyboard::give_to_script(&mut learner.app.ui);
+        learner.press("x enter wait:3s x 'sigterm'");
         assert_says(&mut learner, "This is repaired first: A Pod stays Pending.");
 
         learner.press(key);

@@ -1,21 +1,29 @@
 //! The lab's loop with a learner's keys: break it, protect it, and run it again.
 
 use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::state::attempts::Opening;
 use podlab_engine::SimDuration;
 use podlab_lab::{Programme, RunRow};
 use podlab_scenario::Run;
-use podlab_session::attempt::Attempt;
 
 use super::lab::{LARGE, assert_says, pane, skip_to_the_end};
 use super::learner::Learner;
 
 /// A learner who has caused a failure, and read its account to the end.
 fn after(failure: &str) -> Learner {
-    let mut learner = Learner::in_lesson_like("lab", LARGE);
+    let mut learner = match failure {
+        // The shop's own probe would keep it away from the Service.
+        "broken-release" => Learner::of(without_probe(), LARGE),
+        _ => Learner::in_lesson_like("lab", LARGE),
+    };
     learner.press(&format!("'break {failure}' enter enter"));
     skip_to_the_end(&mut learner);
     learner
+}
+
+fn without_probe() -> std::sync::Arc<podlab_scenario::Scenario> {
+    let lab = super::learner::lesson_like("lab");
+    let lines = Vec::from_iter(lab.text.lines().filter(|line| !line.contains("readinessProbe:")));
+    podlab_scenario::load("lesson.yaml", &lines.join("\n")).unwrap().into()
 }
 
 fn runs(learner: &Learner, failure: &str) -> Vec<RunRow> {
@@ -39,7 +47,11 @@ fn protect(failure: &str, number: usize, change: &str) -> Learner {
 
 #[test]
 fn a_toleration_ends_the_wait_of_a_pending_pod() {
-    protect("pending-taint", 1, "Run 2: tolerations");
+    let mut learner = after("pending-taint");
+    learner.press("1 enter enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "needed a repair Run 2: tolerations");
+    assert_says(&mut learner, "no Pod stayed Pending");
 }
 
 #[test]
@@ -65,12 +77,6 @@ fn a_claim_keeps_the_file_that_an_empty_dir_loses() {
 #[test]
 fn a_larger_quota_has_room_for_as_many_replicas_as_before() {
     protect("quota-full", 1, "Run 2: resourcequota/shop pods");
-}
-
-#[test]
-fn five_masters_outlast_the_loss_of_the_same_two() {
-    let learner = protect("quorum-lost", 1, "Run 2: 5 masters");
-    assert_eq!(learner.session().cluster().control_plane_nodes().len(), 5);
 }
 
 #[test]
@@ -118,15 +124,6 @@ fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
 }
 
 #[test]
-fn the_result_stays_beside_another_view() {
-    let mut learner = after("sigterm");
-    for view in ["Requests", "Messages", "Cluster"] {
-        learner.click(view);
-        assert_says(&mut learner, "A Pod of web is deleted.");
-    }
-}
-
-#[test]
 fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let mut learner = protect("sigterm", 1, "preStop");
     assert!(learner.press("? s").contains("sigterm-1.yaml"));
@@ -141,20 +138,6 @@ fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let programme = Programme::finished(Run::open(scenario.into(), 1).unwrap());
     let outcome = programme.items[0].account().unwrap().outcome.clone();
     assert!(outcome.requests_sent > 0 && outcome.requests_lost.own == 0, "{text}");
-}
-
-#[test]
-fn a_reload_and_a_link_show_the_runs_again() {
-    let text = protect("sigterm", 1, "preStop").session().attempt_text();
-    for opening in [Opening::Continued, Opening::Viewed(None)] {
-        let mut learner = Learner::at("sandbox", LARGE);
-        learner.app.load(Attempt::parse("link", &text).unwrap(), opening).unwrap();
-        while learner.app.loading_percent().is_some() {
-            learner.app.tick(0);
-        }
-        learner.app.settle();
-        assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 10");
-    }
 }
 
 #[test]

@@ -66,6 +66,8 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let session = context.session();
     let is_past = session.is_some_and(|session| session.is_in_the_past());
     let is_paused = session.is_some_and(|session| session.pace().is_paused());
+    let trouble = context.active.and_then(|active| active.view.lab.follower.trouble());
+    let has_failure = trouble.is_some_and(|trouble| trouble.is_learners);
     let back = Key::new("esc", "dashboard-key-cluster", Some(Target::Key(Action::Back)));
 
     let mut keys = match screen {
@@ -79,9 +81,7 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
             plain(left_right, "dashboard-key-event"),
             plain(up_down, "dashboard-key-scroll"),
         ],
-        ScreenName::Prevent
-            if context.active.is_none_or(|active| active.view.lab.plan().is_none()) =>
-        {
+        ScreenName::Prevent if !has_failure => {
             vec![back, plain(up_down, "dashboard-key-scroll")]
         }
         ScreenName::Prevent => vec![

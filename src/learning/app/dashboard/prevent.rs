@@ -6,6 +6,7 @@ use podlab_lab::Comparison;
 use super::fixes;
 use super::scene::Scene;
 use crate::lab::pane::LabBlock;
+use crate::lab::programme::may_be_luck;
 use crate::lab::report::Sentence;
 use crate::lab::table::Table;
 use crate::lab::{account, closing, results, variants, words};
@@ -60,6 +61,11 @@ impl Prevent {
             return self.notes.push(note("dashboard-prevent-after-timeline"));
         }
 
+        self.notes.extend(results::headline(locale, played));
+        if may_be_luck(scene.active, played) {
+            self.notes.push(note("experiment-is-one-run"));
+        }
+
         if let Some(columns) = view.dashboard.fixes.variants() {
             self.tables.push(variants::table(locale, played, &variants::set_ups(locale, columns)));
             self.notes.extend(variants::notes(locale, played, columns));
@@ -73,7 +79,6 @@ impl Prevent {
             self.tables.push(variants::table_of_totals(locale, &runs));
         }
         self.tables.extend(closing::table(played, locale));
-        self.notes.extend(results::headline(locale, played));
         self.notes.extend(results::ending(locale, played));
     }
 }

@@ -12,7 +12,7 @@ use super::actions::kubectl;
 use super::episode::Episode;
 use super::problems::{self, ProblemKind};
 use super::scaling::scale_command;
-use super::scene::Scene;
+use super::scene::{Scene, node_key};
 use crate::lab::state::LabCommand;
 use crate::locale::LocaleExt;
 
@@ -36,7 +36,14 @@ pub fn of(scene: &Scene<'_>) -> Option<Repair> {
 /// Why `0` does nothing.
 #[must_use]
 pub fn refusal(scene: &Scene<'_>) -> String {
-    let has_problem = problems::all(scene).iter().any(|it| !it.kind.is_transient());
+    let ends_by_itself = |problem: &ProblemKind<'_>| match problem {
+        // A lease expires, and then another master takes over.
+        ProblemKind::ControlPlane(plane) => {
+            plane.machines.iter().any(|machine| scene.timer(&node_key(&machine.name)).is_some())
+        }
+        _ => problem.is_transient(),
+    };
+    let has_problem = !problems::all(scene).iter().all(|problem| ends_by_itself(&problem.kind));
     scene.context.text(if has_problem {
         "dashboard-no-repair"
     } else {

@@ -174,7 +174,14 @@ fn choose(
     if let Some(headline) = outcome::lost_data(scene, episode).filter(|_| is_transient) {
         return (headline, None);
     }
-    if let Some(index) = news {
+    // The Pods that a repair starts and stops are part of that repair.
+    if let Some(index) = news.filter(|_| !(is_transient && episode.is_repair(scene))) {
+        return about(index);
+    }
+
+    // The cluster has not recovered while an earlier failure is left.
+    let is_lasting = |it: &Problem<'_>| !it.kind.is_transient() && !it.kind.is_aftermath();
+    if let Some(index) = problems.iter().position(is_lasting).filter(|_| episode.is_repair(scene)) {
         return about(index);
     }
 

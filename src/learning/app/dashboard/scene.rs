@@ -101,7 +101,9 @@ impl<'a> Scene<'a> {
         let step = self.steps().get(selection.steps..)?.last()?;
         let workload = self.workload(selection.owner.as_ref()?)?;
         let is_refused = |pod: &&PodCard| pod.node.is_none() && !pod.refusals.is_empty();
-        workload.pods.iter().filter(is_refused).find(|pod| pod.since >= step.at)
+        // The API's timestamps are whole seconds.
+        let is_new = |pod: &&PodCard| pod.since + SimDuration::from_secs(1) > step.at;
+        workload.pods.iter().filter(is_refused).find(is_new)
     }
 
     /// The picture starts with the workload that clients reach.
@@ -268,7 +270,6 @@ impl<'a> Scene<'a> {
     }
 }
 
-#[must_use]
 /// The picture shows a refusal only if a replica is missing. A rollout can lack its extra Pod.
 fn mark_blocked_rollouts(picture: &mut Picture, cluster: &Cluster) {
     let groups = picture.bands.iter_mut().flat_map(|band| &mut band.groups);
@@ -283,6 +284,7 @@ fn mark_blocked_rollouts(picture: &mut Picture, cluster: &Cluster) {
     }
 }
 
+#[must_use]
 pub fn node_key(name: &str) -> ObjectKey {
     ObjectKey::new(Kind::Node, "", name)
 }

@@ -145,7 +145,7 @@ fn state(context: &Context<'_>, item: &Item) -> String {
 }
 
 /// Whether an edited experiment has lost nothing in the one run that the app plays of it.
-pub(super) fn may_be_luck(active: &ActiveSession, programme: &Programme) -> bool {
+pub(crate) fn may_be_luck(active: &ActiveSession, programme: &Programme) -> bool {
     let requests = programme.recording().requests_in(programme.recording().period());
     requests.sent > 0 && requests.lost == 0 && draft::written(&active.session).is_some()
 }

@@ -10,7 +10,7 @@ use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_picture::Mark;
 use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
-use podlab_picture::lane::{Lane, LaneUnit, Power};
+use podlab_picture::lane::{Lane, LaneUnit, NodeState, Power};
 
 use crate::matrix::palette::Tint;
 use crate::matrix::pen::Pen;
@@ -126,10 +126,13 @@ fn note_of_master(
     }
 
     let led = parts.filter(|(_, duty)| matches!(duty, Duty::Leader | Duty::HoldsLease));
+    // Without the components' names, several leaders would look like a split brain.
+    let leads_etcd = led.clone().any(|(_, duty)| duty == Duty::Leader);
+    let short = leads_etcd.then(|| Ink::Muted.say(look.word("dashboard-state-leads")));
     let led = Vec::from_iter(led.map(|(part, _)| part_name(look, part)));
     let long =
         Ink::Muted.say(look.with("dashboard-state-leads-parts", &[("parts", &led.join(", "))]));
-    (!led.is_empty()).then(|| long.or(Ink::Muted.say(look.word("dashboard-state-leads"))))
+    (!led.is_empty()).then(|| long.or(short.unwrap_or_else(|| Ink::Muted.say(""))))
 }
 
 fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
@@ -171,6 +174,8 @@ fn draw_node(pen: &mut Pen<'_>, scene: &Scene<'_>, index: usize, lane: &Lane, is
 
     let head = name.clone().and(power.clone().unwrap_or_default());
     let line = match waiting {
+        // A bare countdown after `off` would read as the time since then.
+        Some(_) if power.is_some() && lane.state == NodeState::Ready => head.clone(),
         Some(waiting) => waiting
             .clone()
             .each(|it| head.clone().and(it))

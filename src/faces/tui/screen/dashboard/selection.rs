@@ -136,6 +136,8 @@ pub(super) fn paint_strip(
     while remedies.len() > 1 && width(&name) + total(&remedies) > columns {
         remedies.pop();
     }
+    // The repair stands last, so that it stays in place when the others come and go.
+    remedies.reverse();
     let room = columns.saturating_sub(total(&remedies));
     text::put_at(
         buffer,

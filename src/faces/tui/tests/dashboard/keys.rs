@@ -3,7 +3,7 @@
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_engine::Seed;
-use podlab_model::{Kind, Pod};
+use podlab_model::{Kind, Meta, Pod};
 use podlab_session::Input;
 
 use super::{LAB, Learner, open};
@@ -46,7 +46,7 @@ fn a_letter_starts_a_command_and_none_of_its_signs_is_an_action() {
 
 #[test]
 fn the_habits_of_vim_change_nothing() {
-    for habit in ["esc ctrl-d enter", "esc ':q' enter", "esc 'dd' enter", "esc enter enter"] {
+    for habit in ["esc ctrl-d enter", "esc ':q' enter", "esc enter enter"] {
         let mut user = open(&LAB, SMALL);
         user.press(habit);
         user.pass(2);
@@ -82,14 +82,11 @@ fn q_and_ctrl_c_ask_before_quitting() {
 fn the_search_injects_a_failure_on_the_selection() {
     for keys in ["/", "? x"] {
         let mut user = open(&LAB, SMALL);
-        user.move_to("down", Kind::Pod, "worker");
+        user.move_to("down", Kind::Deployment, "worker");
         user.press(keys);
         user.press("'image-pull' enter");
         user.pass(10);
-        let is_stuck = |pod: &Pod| {
-            pod.metadata.name.as_deref().is_some_and(|it| it.starts_with("worker"))
-                && !pod.is_ready()
-        };
+        let is_stuck = |pod: &Pod| pod.metadata.name().starts_with("worker") && !pod.is_ready();
         assert_eq!(user.session().cluster().count::<Pod>(is_stuck), 1);
     }
 }

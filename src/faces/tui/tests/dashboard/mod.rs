@@ -74,6 +74,20 @@ impl Learner {
         panic!("{arrow} does not lead to {kind:?} {name}\n{}", self.screen());
     }
 
+    /// Presses `9`, and waits until the same failure has been injected again and has ended.
+    fn apply_fix(&mut self) {
+        let failures =
+            |scene: &Scene<'_>| scene.steps().iter().filter_map(|step| step.failure()).count();
+        self.press("9");
+        for _ in 0..600 {
+            self.press("wait:1s");
+            if self.scene(failures) == 2 {
+                return self.pass(30);
+            }
+        }
+        panic!("the failure is not injected again\n{}", self.screen());
+    }
+
     fn step_count(&self) -> usize {
         self.scene(|scene| scene.steps().len())
     }

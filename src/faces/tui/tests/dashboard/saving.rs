@@ -2,14 +2,16 @@
 
 use podlab_app::lab::saving::Saved;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::attempts::Opening;
 use podlab_lab::Programme;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::{Run, load};
 use podlab_session::Cluster;
 use podlab_session::Session;
+use podlab_session::attempt::Attempt;
 
 use super::{BOOKSHOP, LAB, open};
-use crate::tests::SMALL;
+use crate::tests::{LARGE, SMALL};
 
 /// The machines, and the Pods of each application with their readiness.
 fn outcome(cluster: &Cluster) -> Vec<String> {
@@ -66,4 +68,23 @@ fn actions_in_the_lab_are_saved_as_an_experiment() {
 #[test]
 fn actions_in_a_users_file_are_saved_as_an_experiment() {
     check(&BOOKSHOP, "storefront");
+}
+
+#[test]
+fn a_reload_and_a_link_show_the_runs_again() {
+    let mut user = open(&LAB, LARGE);
+    user.press("1");
+    user.pass(10);
+    user.apply_fix();
+
+    let text = user.session().attempt_text();
+    for opening in [Opening::Continued, Opening::Viewed(None)] {
+        user.app.load(Attempt::parse("link", &text).unwrap(), opening).unwrap();
+        while user.app.loading_percent().is_some() {
+            user.app.tick(0);
+        }
+        user.app.settle();
+        let screen = user.press("tab tab");
+        assert!(screen.contains("Run 2: preStop.sleep.seconds: 10"), "{screen}");
+    }
 }

@@ -232,6 +232,9 @@ fn the_evidence_stays_until_the_next_action() {
     user.pass(25);
     let result = |screen: String| Vec::from_iter(screen.lines().skip(14).take(7)).join("\n");
     let before = result(user.screen());
+    for tab in ["Timeline", "Events", "Cluster"] {
+        user.click(tab);
+    }
     user.pass(120);
     assert_eq!(result(user.screen()), before);
 }
@@ -243,16 +246,7 @@ fn nine_applies_the_tested_fix_and_the_same_failure_then_fails_no_request() {
     user.pass(10);
     assert_eq!(user.report().headline.meaning, Meaning::Bad);
 
-    user.press("9");
-    for _ in 0..600 {
-        user.press("wait:1s");
-        if user.scene(|scene| scene.steps().iter().filter(|step| step.failure().is_some()).count())
-            == 2
-        {
-            break;
-        }
-    }
-    user.pass(30);
+    user.apply_fix();
     let headline = user.report().headline.clone();
     assert!(
         headline.text.contains("preStop") && headline.meaning == Meaning::Good,
@@ -285,4 +279,43 @@ fn every_language_works_in_ascii_without_colour() {
         assert!(language != Language::English || screen.is_ascii(), "{screen}");
         assert!(!screen.contains("dashboard-"), "{screen}");
     }
+}
+
+#[test]
+fn a_typed_drain_is_in_the_timeline_until_it_is_undone() {
+    let mut user = open(&LAB, SIZES[1]);
+    user.run("kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data");
+    user.pass(3);
+    let screen = user.press("esc tab");
+    assert!(screen.contains("You run kubectl drain node-2"), "{screen}");
+    assert!(screen.contains("is evicted"), "{screen}");
+
+    let screen = user.press("ctrl-z");
+    assert!(user.step_count() == 0 && !screen.contains("is evicted"), "{screen}");
+}
+
+#[test]
+fn five_masters_outlast_the_loss_of_the_same_two() {
+    let mut user = open(&LAB, SIZES[0]);
+    user.run("fault quorum-lost");
+    user.press("esc 9");
+    for _ in 0..600 {
+        if user.press("wait:1s").contains("etcd 3/5") {
+            return assert!(user.session().cluster().etcd_summary().has_quorum());
+        }
+    }
+    panic!("the failure is not repeated with five masters\n{}", user.screen());
+}
+
+#[test]
+fn after_a_repair_the_headline_is_about_the_failure_that_is_left() {
+    let mut user = open(&LAB, SIZES[0]);
+    user.press("up 1");
+    user.pass(100);
+    user.move_to("down", Kind::ResourceQuota, "shop");
+    user.press("1");
+    user.pass(100);
+    user.press("0");
+    user.pass(30);
+    assert!(user.report().headline.text.contains("app=typo"), "{}", user.screen());
 }
