@@ -1219,8 +1219,15 @@
     zh-Hans: 每台 master 上的调度器都被停止，而 ${name} 的一个 Pod 需要替换。
   needs: [workload]
   run: [fault StopComponent kube-scheduler, "kubectl delete pod ${pod} --wait=false"]
-  undo: [fault StartComponent kube-scheduler]
-  protections: [*replicas]
+  undo: &start-scheduler [fault StartComponent kube-scheduler]
+  protections:
+  - *replicas
+  - title:
+      en: starting the scheduler after 30s
+      zh-Hant: 30 秒後啟動排程器
+      zh-Hans: 30 秒后启动调度器
+    after: 30s
+    run: *start-scheduler
   lesson: control-loop
 
 - name: etcd-full
