@@ -70,6 +70,12 @@ fn the_page_shares_its_room_in_chromium() {
 
 #[needs(site)]
 #[test]
+fn objects_are_broken_and_repaired_in_chromium() {
+    assert_passes("web/tests/dashboard.test.mjs");
+}
+
+#[needs(site)]
+#[test]
 fn a_class_is_played_in_chromium() {
     assert_passes("web/tests/class.test.mjs");
 }

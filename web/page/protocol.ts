@@ -142,6 +142,7 @@ export type Choice = {
 };
 
 export type Chosen = {
+  actions: ObjectActions | null;
   buttons: Button[];
   facts: string[];
   name: string;
@@ -188,6 +189,10 @@ export type Command =
   | { do: "tab"; tab: Tab }
   | { do: "view"; word: string }
   | { do: "choose"; key: string }
+  | { do: "act"; number: number }
+  | { do: "scale"; isUp: boolean }
+  | { do: "repair" }
+  | { do: "fix" }
   | { do: "click"; column: number; row: number }
   | { do: "wheel"; isUp: boolean }
   | { do: "teach"; item: string }
@@ -606,6 +611,24 @@ export type Node =
   | { kind: "lab"; blocks: LabBlock[]; buttons: Button[]; details: LabBlock[]; search: string | null }
   | string;
 
+export type NumberedButton = {
+  button: Button;
+  isAvailable: boolean;
+};
+
+export type ObjectActions = {
+  numbered: NumberedButton[];
+  others: Button[];
+};
+
+export type Outcome = {
+  buttons: Button[];
+  chart: TimeChart | null;
+  headline: Remark;
+  hint: Remark | null;
+  message: string | null;
+};
+
 export type Outputs = {
   first: number;
   last: number;
@@ -848,8 +871,12 @@ export type Tab =
   | "hall"
   | "requests"
   | "messages"
+  | "prevent"
+  | "events"
+  | "more"
   | "story"
-  | "cluster";
+  | "cluster"
+  | "timeline";
 
 export type Tag =
   | "p"
@@ -942,7 +969,7 @@ export type Trait =
   | "cursor";
 
 export type View =
-  | { kind: "picture"; chosen: Chosen | null; figure: Figure }
+  | { kind: "picture"; chosen: Chosen | null; figure: Figure; outcome: Outcome | null }
   | { kind: "branches"; branches: Branch[]; buttons: Button[]; differences: Difference[]; summary: string }
   | { kind: "requests" } & Requests
   | { kind: "lanes"; clients: Button[]; lanes: Lanes }

@@ -16,7 +16,7 @@ export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) 
       <div class="results" tabIndex={0}>
         <p>{lanes.headline.map(sentence)}</p>
         {lanes.comparison && <Table {...lanes.comparison} />}
-        {lanes.chart && <Chart chart={lanes.chart} lanes={lanes} onLook={look} />}
+        {lanes.chart && <Chart chart={lanes.chart} cursor={lanes.cursor} keys={lanes.keys} onLook={look} />}
         {lanes.table && <Table {...lanes.table} />}
         <p>{lanes.ending.map(sentence)}</p>
       </div>
@@ -26,10 +26,19 @@ export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) 
 
 const sentence = ({ text, meaning }: Sentence) => <span class={meaning}>{withCode(text)} </span>;
 
-function Chart({ chart, lanes, onLook }: { chart: TimeChart; lanes: Lanes; onLook(cell: number): void }) {
+interface ChartProps {
+  chart: TimeChart;
+  cursor?: Lanes["cursor"];
+  /** The legend. */
+  keys?: Lanes["keys"];
+  /** Without it, the lanes cannot be clicked. */
+  onLook?(cell: number): void;
+}
+
+export function Chart({ chart, cursor = null, keys, onLook }: ChartProps) {
   const onClick = (event: MouseEvent) => {
     const { left, width } = (event.currentTarget as Element).getBoundingClientRect();
-    onLook(Math.max(0, Math.floor(((event.clientX - left) / width) * chart.cells)));
+    onLook?.(Math.max(0, Math.floor(((event.clientX - left) / width) * chart.cells)));
   };
   return (
     <figure class="lanes" style={{ "--cells": chart.cells, "--rows": chart.rows.length }}>
@@ -37,7 +46,7 @@ function Chart({ chart, lanes, onLook }: { chart: TimeChart; lanes: Lanes; onLoo
         {chart.marks.map(({ cell, text }) => (
           <b style={{ "--at": cell }}>{text}</b>
         ))}
-        {lanes.cursor !== null && <b style={{ "--at": lanes.cursor + 0.5 }}>▼</b>}
+        {cursor !== null && <b style={{ "--at": cursor + 0.5 }}>▼</b>}
       </div>
       {chart.rows.map(({ name, node, isPod, pieces, note }) => (
         <>
@@ -45,12 +54,14 @@ function Chart({ chart, lanes, onLook }: { chart: TimeChart; lanes: Lanes; onLoo
             {name} <small>{node}</small>
           </div>
           {/* biome-ignore lint/a11y: the time bar and the moments of the report do the same */}
-          <div class="lane" title={text("lookAtMoment")} onClick={onClick}>
+          <div class="lane" title={onLook && text("lookAtMoment")} onClick={onClick}>
             {pieces.map(({ cells, look, label }) => (
               <span data-look={look} style={{ flex: cells }}>
                 {label.length < cells && label}
               </span>
             ))}
+            {/* A live chart leaves out the cells that are still to come. */}
+            <span style={{ flex: Math.max(0, chart.cells - pieces.reduce((sum, piece) => sum + piece.cells, 0)) }} />
           </div>
           <small>{note}</small>
         </>
@@ -60,14 +71,16 @@ function Chart({ chart, lanes, onLook }: { chart: TimeChart; lanes: Lanes; onLoo
           <small style={{ "--at": cell }}>{text}</small>
         ))}
       </div>
-      <figcaption>
-        {lanes.keys.map(({ look, label }) => (
-          <small>
-            <span data-look={look} />
-            {label}
-          </small>
-        ))}
-      </figcaption>
+      {keys && (
+        <figcaption>
+          {keys.map(({ look, label }) => (
+            <small>
+              <span data-look={look} />
+              {label}
+            </small>
+          ))}
+        </figcaption>
+      )}
     </figure>
   );
 }

@@ -2,15 +2,16 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { perform } from "../app.ts";
-import { type Box, bottom, type Card, type Figure, right } from "../picture/figure.ts";
+import { type Box, bottom, type Card, right } from "../picture/figure.ts";
 import { News, Picture } from "../picture/picture.tsx";
-import type { Chosen, Run, View } from "../protocol.ts";
+import type { Chosen, ObjectActions, Run, View } from "../protocol.ts";
 import { parts } from "../state.ts";
 import { Action, focusShell } from "./action.tsx";
 import { Board } from "./board.tsx";
 import { cellOf, cellsIn, report } from "./cell-size.ts";
 import { LanesView } from "./lanes.tsx";
 import { Messages } from "./messages.tsx";
+import { OutcomeView } from "./outcome.tsx";
 import { RequestsChart } from "./requests-chart.tsx";
 import { Lines } from "./runs.tsx";
 import { useSize } from "./use-size.ts";
@@ -23,6 +24,8 @@ const CELLS_MIN = { columns: 78, rows: 16 };
 /** The pixels of the wheel for one step. A touchpad sends many small ones. */
 const WHEEL_STEP = 30;
 const CARD_MENU = { width: 256, height: 150, gap: 12 };
+/** With the actions of a sandbox. */
+const WIDE_CARD_MENU = { width: 336, height: 270, gap: 12 };
 
 export function Side() {
   const side = parts.side.value;
@@ -50,7 +53,7 @@ export function Side() {
 function Contents({ view }: { view: View }) {
   switch (view.kind) {
     case "picture":
-      return <Cluster figure={view.figure} chosen={view.chosen} />;
+      return <Cluster {...view} />;
     case "branches":
       return <Comparison {...view} />;
     case "requests":
@@ -68,7 +71,7 @@ function Contents({ view }: { view: View }) {
   }
 }
 
-function Cluster({ figure, chosen }: { figure: Figure; chosen: Chosen | null }) {
+function Cluster({ figure, chosen, outcome }: Extract<View, { kind: "picture" }>) {
   /** The key of the card whose menu is open. */
   const [opened, open] = useState<string | null>(null);
   const choose = (card: Card) => {
@@ -85,7 +88,7 @@ function Cluster({ figure, chosen }: { figure: Figure; chosen: Chosen | null }) 
   return (
     <>
       <Picture figure={figure} onChoose={choose} overlay={overlay} />
-      <News news={figure.news} />
+      {outcome ? <OutcomeView {...outcome} /> : <News news={figure.news} />}
     </>
   );
 }
@@ -96,12 +99,20 @@ function CardMenu({ chosen, card, bounds, onClose }: { chosen: Chosen; card: Box
     const opener = document.activeElement as HTMLElement | null;
     const onPress = ({ target }: Event) => (target as Element).closest(".card-menu, .card[role=button]") || onClose();
     const onKey = (event: KeyboardEvent) => {
+      const keys = [...(element.current?.querySelectorAll(".actions kbd") ?? [])];
+      const pressed = keys.find((key) => key.textContent === event.key && !event.ctrlKey && !event.metaKey && !event.altKey);
+      if (pressed && element.current?.contains(document.activeElement)) {
+        event.preventDefault();
+        event.stopPropagation();
+        pressed.closest("button")?.click();
+      }
       if (event.key !== "Escape") return;
       event.stopPropagation();
       opener?.focus();
       onClose();
     };
-    element.current?.querySelector("button")?.focus({ preventScroll: true });
+    // Enter opens the menu, so a second enter must not break anything.
+    element.current?.querySelector<HTMLElement>("div:not(.actions) > button")?.focus({ preventScroll: true });
     addEventListener("pointerdown", onPress);
     addEventListener("keydown", onKey, { capture: true });
     return () => {
@@ -110,7 +121,7 @@ function CardMenu({ chosen, card, bounds, onClose }: { chosen: Chosen; card: Box
     };
   }, []);
 
-  const { width, height, gap } = CARD_MENU;
+  const { width, height, gap } = chosen.actions ? WIDE_CARD_MENU : CARD_MENU;
   const beside = right(card) + gap + width <= bounds.width ? right(card) + gap : card.x - gap - width;
   const [x, y] = beside >= 0 ? [beside, card.y - gap] : [Math.min(card.x, bounds.width - width - 4), bottom(card) + gap];
   const top = Math.max(bounds.y + 4, Math.min(y, bottom(bounds) - height));
@@ -119,16 +130,37 @@ function CardMenu({ chosen, card, bounds, onClose }: { chosen: Chosen; card: Box
     <div
       ref={element}
       class="card-menu"
-      style={{ left: `${Math.max(4, x)}px`, top: `${top}px`, width: `${width}px` }}
+      style={{
+        left: `${Math.max(4, x)}px`,
+        top: `${top}px`,
+        width: `${width}px`,
+        maxHeight: chosen.actions ? `${bounds.height - 8}px` : undefined,
+      }}
       onClick={({ target }) => (target as Element).closest("button") && onClose()}
     >
       <b>{chosen.name}</b>
       <p>{chosen.facts.join(" · ")}</p>
+      {chosen.actions && <Actions {...chosen.actions} />}
       <div>
         {chosen.buttons.map((button) => (
           <Action button={button} />
         ))}
       </div>
+    </div>
+  );
+}
+
+/** An action that is not available can still be pressed, and then says why. */
+function Actions({ numbered, others }: ObjectActions) {
+  if (numbered.length + others.length === 0) return null;
+  return (
+    <div class="actions">
+      {numbered.map(({ button, isAvailable }) => (
+        <Action button={button} class={isAvailable ? "" : "unavailable"} />
+      ))}
+      {others.map((button) => (
+        <Action button={button} />
+      ))}
     </div>
   );
 }

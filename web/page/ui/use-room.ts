@@ -43,7 +43,11 @@ export function useRoom() {
   useLayoutEffect(() => {
     const [side, shell] = [find(".side"), find(".shell")];
     if (!side?.offsetHeight || !shell) return;
-    const room = { width: side.offsetWidth, height: side.offsetHeight + shell.offsetHeight, isLab: Boolean(find(".lab")) };
+    const room = {
+      width: side.offsetWidth,
+      height: side.offsetHeight + shell.offsetHeight,
+      isLab: Boolean(find(".lab, .outcome")),
+    };
     const now = [occasion, room.width, room.isLab, figure === null].join();
     if (last.current.shell !== now) needed.shell.value = shellBelow(figure, room, isExam);
     else if (figure && !isExam) needed.shell.value = shellAfterGrowth(needed.shell.peek(), figure, room);

@@ -105,6 +105,16 @@ pub enum Command {
     Choose {
         key: String,
     },
+    /// Carries out the action with this number on the chosen object.
+    Act {
+        number: usize,
+    },
+    Scale {
+        is_up: bool,
+    },
+    Repair,
+    /// Applies the best tested fix, and injects the same failure again.
+    Fix,
     Click {
         column: u16,
         row: u16,

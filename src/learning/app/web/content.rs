@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::board::Board;
 use super::command::Button;
+use super::dashboard::{ObjectActions, Outcome};
 use super::markup::Document;
 use super::messages::Messages;
 use super::run::Run;
@@ -26,7 +27,9 @@ pub enum Content {
 pub enum View {
     Picture {
         figure: Box<Figure>,
-        chosen: Option<Chosen>,
+        chosen: Option<Box<Chosen>>,
+        /// `None` in a lesson.
+        outcome: Option<Box<Outcome>>,
     },
     Branches {
         branches: Vec<Branch>,
@@ -65,6 +68,8 @@ pub struct Cell {
 pub struct Chosen {
     pub name: String,
     pub facts: Vec<String>,
+    /// `None` in a lesson.
+    pub actions: Option<ObjectActions>,
     pub buttons: Vec<Button>,
 }
 

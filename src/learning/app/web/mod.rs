@@ -8,12 +8,14 @@
 //! | `run` | text in the colours of a terminal |
 //! | `content` | what a screen gives the page in place of cells |
 //! | `board` `messages` `termination` `reference` | a view of tables and tiles; two diagrams; the search of the reference |
+//! | `dashboard` | the actions of a clicked object, the headline and its chart |
 //! | `story` `pages` `exam` `buttons` | a lesson, a story in pages and an exam as documents |
 
 pub mod board;
 pub mod buttons;
 pub mod command;
 pub mod content;
+pub mod dashboard;
 pub mod exam;
 pub mod markdown;
 pub mod markup;

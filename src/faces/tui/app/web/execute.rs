@@ -3,6 +3,7 @@
 use ratatui::layout::{Position, Rect};
 
 use podlab_app::action::{Action, ClassCommand, Half, TimeCommand, View};
+use podlab_app::dashboard::Command as DashboardCommand;
 use podlab_app::guidance::story_code::named_key;
 use podlab_app::picture::spot::Spot;
 use podlab_app::screen_name::ScreenName;
@@ -11,6 +12,7 @@ use podlab_app::state::terminals::Terminals;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 use podlab_app::web::command::{Command, Key};
+use podlab_app::web::dashboard::object_of;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, learning_path};
 
@@ -18,7 +20,7 @@ use super::views::{self, Side};
 use super::{bars, class};
 use crate::app::screen_stack::LESSON_DEPTH;
 use crate::app::ui::Ui;
-use crate::app::{click, default_action, pages, shell};
+use crate::app::{click, dashboard, default_action, pages, shell};
 use crate::hit::HitArea;
 use crate::screen::ui_command::{ShellCommand, UiCommand};
 
@@ -116,6 +118,9 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Choose { key } => match side.and_then(|side| side.spot(&key)) {
             Some(Spot::Item(item)) => {
                 ui.keys.has_chosen = true;
+                if let Some(object) = object_of(item).filter(|_| is_sandbox(ui)) {
+                    dashboard::select(ui, &object);
+                }
                 let actions = [Action::Focus(Half::Cluster), Action::SelectItem(item.clone())];
                 let depth = views::base_depth(ui);
                 for action in &actions {
@@ -125,6 +130,12 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
             Some(Spot::Client) => perform(ui, Target::Tab(Tab::Requests)),
             None => {}
         },
+        Command::Act { .. } | Command::Scale { .. } | Command::Repair | Command::Fix
+            if !is_sandbox(ui) => {}
+        Command::Act { number } => act(ui, side, DashboardCommand::Numbered(number)),
+        Command::Scale { is_up } => act(ui, side, DashboardCommand::Scale { is_up }),
+        Command::Repair => dashboard::execute(ui, DashboardCommand::Repair),
+        Command::Fix => dashboard::execute(ui, DashboardCommand::Fix),
         Command::Click { column, row } => {
             if let Some(hit) = views::draw(ui).hits.at(Position::new(column, row)) {
                 click::perform(ui, hit);
@@ -160,6 +171,18 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Speed { speed } if speed < 1_000 && ui.refuses(&Action::ScrubBack) => {}
         Command::Speed { speed } => time(ui, TimeCommand::SetSpeed(speed)),
         Command::ShellTab { number } => shell::execute(ui, ShellCommand::SelectTab(number)),
+    }
+}
+
+fn is_sandbox(ui: &Ui) -> bool {
+    ui.session().is_some_and(|session| session.lesson().is_sandbox())
+}
+
+/// Does nothing if the chosen object has gone, so that the click never hits its replacement.
+fn act(ui: &mut Ui, side: Option<&Side>, command: DashboardCommand) {
+    if let Some(object) = side.and_then(Side::chosen_object) {
+        dashboard::select(ui, object);
+        dashboard::execute(ui, command);
     }
 }
 

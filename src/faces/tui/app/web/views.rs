@@ -19,6 +19,7 @@ use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::{Cell, Content, Dialog, View};
 use podlab_app::web::markup::{Document, Node};
 use podlab_app::web::{exam, pages, story};
+use podlab_model::ObjectKey;
 
 use super::bars;
 use crate::app::frame;
@@ -207,6 +208,11 @@ impl Side {
             view,
             keys,
         })
+    }
+
+    pub(super) fn chosen_object(&self) -> Option<&ObjectKey> {
+        let View::Picture { chosen, .. } = &self.view else { return None };
+        Some(&chosen.as_ref()?.actions.as_ref()?.object)
     }
 
     pub(super) fn spot(&self, key: &str) -> Option<&Spot> {

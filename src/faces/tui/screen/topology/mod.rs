@@ -14,6 +14,7 @@ use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
 use podlab_app::web::content::{Chosen, Content, View};
+use podlab_app::web::dashboard::{ObjectActions, Outcome};
 
 use super::Screen;
 use crate::hit::HitAreas;
@@ -174,8 +175,9 @@ impl Screen for Topology {
             let (summary, _) = summary(context, item)?;
             let mut facts = summary.split("  ").map(str::to_owned);
             let buttons = item_actions::buttons(item, context);
-            Some(Chosen { name: facts.next()?, facts: facts.collect(), buttons })
+            let actions = ObjectActions::of(context, item);
+            Some(Box::new(Chosen { name: facts.next()?, facts: facts.collect(), actions, buttons }))
         });
-        View::Picture { figure, chosen }.into()
+        View::Picture { figure, chosen, outcome: Outcome::of(context).map(Box::new) }.into()
     }
 }
