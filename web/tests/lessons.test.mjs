@@ -294,7 +294,7 @@ test("the address of a failure causes it, and its runs stay beside another view 
 
     await page.goto(`${url}#lab/sigterm`);
     await page.locator(".lab-moment", { hasText: "A Pod of web is deleted" }).waitFor();
-    await (await skipUntil("preStop and a readiness probe")).click();
+    await (await skipUntil("a preStop sleep")).click();
     await picture("lab-protection");
     await click("apply it and run again");
     const second = await skipUntil("Run 2: preStop");

@@ -16,6 +16,7 @@
 //! | [`guidance`] | the story so far, and what the learner is offered next |
 //! | [`why`] | the answer of *why* |
 //! | [`lab`] | the list of failures, and the account of one |
+//! | [`dashboard`] [`background`] | select an object, break it, and see what happens; work that runs beside the frames |
 //! | [`picture`] | the words and marks of the cluster's picture |
 //! | [`pane`] | what the other panes show |
 //! | [`web`] [`plain`] [`handout`] | all this as data for a web page, as lines of text, and on paper |

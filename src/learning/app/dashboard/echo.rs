@@ -3,7 +3,7 @@
 use podlab_lab::StepKind;
 use podlab_scenario::failure::Script;
 
-use super::one_line;
+use super::printable;
 use crate::state::active_session::ActiveSession;
 
 /// Only the end of a long output is kept.
@@ -20,10 +20,7 @@ impl Echo {
     pub fn of(active: &ActiveSession) -> Option<Self> {
         let (session, monitor) = (&active.session, &active.view.lab.monitor);
         let step = monitor.steps().iter().rfind(|step| step.at <= session.now())?;
-        let clean = |text: &str| match monitor.recording() {
-            Some(recording) => one_line(&recording.secrets.hide(text)),
-            None => one_line(text),
-        };
+        let clean = |text: &str| printable(monitor.recording(), text);
 
         let printed = match step.kind {
             StepKind::Script { number, .. } => Script::output(session.cluster(), number),

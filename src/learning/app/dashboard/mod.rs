@@ -115,3 +115,11 @@ fn duration(span: SimDuration) -> String {
 fn one_line(text: &str) -> String {
     text.trim().replace(char::is_control, " ")
 }
+
+/// The same, without the values of Secrets.
+fn printable(recording: Option<&podlab_lab::recording::Recording>, text: &str) -> String {
+    match recording {
+        Some(recording) => one_line(&recording.secrets.hide(text)),
+        None => one_line(text),
+    }
+}

@@ -13,7 +13,7 @@ use super::episode::Episode;
 use super::problems::{self, Problem};
 use super::repair;
 use super::scene::Scene;
-use super::{headline, one_line, outcome};
+use super::{headline, outcome, printable};
 use crate::lab::words::count;
 use crate::locale::Locale;
 use crate::symbols::{Meaning, Symbols};
@@ -112,12 +112,9 @@ impl Report {
         let episode = Episode::of(scene);
         let (mut headline, told) = choose(scene, episode.as_ref(), &problems);
 
-        let clean = |text: &str| match scene.recording() {
-            Some(recording) => one_line(&recording.secrets.hide(text)),
-            None => one_line(text),
-        };
-        headline.text = clean(&headline.text);
-        headline.message = headline.message.as_deref().map(clean);
+        headline.text = printable(scene.recording(), &headline.text);
+        headline.message =
+            headline.message.as_deref().map(|text| printable(scene.recording(), text));
 
         let is_other = |(index, problem): &(usize, &Problem<'_>)| {
             Some(*index) != told && !problem.kind.is_transient() && !problem.kind.is_aftermath()
