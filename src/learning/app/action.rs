@@ -247,10 +247,6 @@ pub enum View {
     Dns,
     /// The path of one request through the network.
     Route,
-    /// The tabs of the dashboard. They have no number and no word.
-    Timeline,
-    Prevent,
-    More,
 }
 
 impl View {
@@ -298,9 +294,6 @@ impl View {
             Self::Services => "view-services",
             Self::Dns => "view-dns",
             Self::Route => "view-route",
-            Self::Timeline => "dashboard-tab-timeline",
-            Self::Prevent => "dashboard-tab-prevent",
-            Self::More => "dashboard-tab-more",
         }
     }
 
@@ -328,7 +321,6 @@ impl View {
             Self::Services => "wiring",
             Self::Dns => "dns",
             Self::Route => "route",
-            Self::Timeline | Self::Prevent | Self::More => "",
         }
     }
 

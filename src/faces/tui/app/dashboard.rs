@@ -1,7 +1,7 @@
 //! Connects the [dashboard](podlab_app::dashboard) to the app: its keys, its commands, and the work
 //! that it does between frames.
 
-use podlab_app::action::{Action, TimeCommand, View};
+use podlab_app::action::{Action, TimeCommand};
 use podlab_app::dashboard::actions::{self, Effect};
 use podlab_app::dashboard::fixes::{self, Next};
 use podlab_app::dashboard::scene::Scene;
@@ -36,7 +36,7 @@ pub(super) fn settle(ui: &mut Ui) {
         ui.stack.begin(active);
     }
 
-    if ui.stack.view() == View::Prevent {
+    if ui.stack.contains(ScreenName::Prevent) {
         ui.in_session(|active| {
             active.with_fixes(|fixes, lab, session| fixes.ask_for_variants(lab, session))
         });
@@ -259,7 +259,7 @@ fn ask_for_fix(ui: &mut Ui) {
     // The user may have changed the value of the chosen fix.
     let has_chosen = ui.active.as_ref().is_some_and(|it| it.view().lab.protection.is_some());
     if has_chosen
-        && ui.stack.view() == View::Prevent
+        && ui.stack.contains(ScreenName::Prevent)
         && let Some(index) = with_scene(ui, prevent::chosen).flatten()
     {
         return apply_fix(ui, index);

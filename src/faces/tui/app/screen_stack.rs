@@ -153,6 +153,12 @@ impl ScreenStack {
         self.push(screen);
     }
 
+    /// A tab that only the dashboard has. `View` is released and cannot name it, so the tab takes
+    /// the place of the events, which fill the screen and close in the same way.
+    pub(super) fn show_tab(&mut self, screen: impl Screen + 'static) {
+        self.show_as(View::Events, Box::new(screen));
+    }
+
     fn close_all_but_account(&mut self) {
         let account = self.screens.iter().rposition(|it| it.name() == ScreenName::Account);
         let account = account.map(|depth| self.take(depth));
@@ -170,9 +176,6 @@ fn screen_of(view: View, active: &ActiveSession) -> Box<dyn Screen> {
         View::Lesson if dashboard::is_shown(active) => {
             Box::new(screen::dashboard::DashboardScreen::default())
         }
-        View::Timeline => Box::new(screen::dashboard::TimelineScreen::default()),
-        View::Prevent => Box::new(screen::dashboard::PreventScreen::default()),
-        View::More => Box::new(screen::dashboard::ViewsScreen::default()),
         View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
         View::Lesson => Box::new(screen::lesson::LessonScreen::default()),
         View::Topology if has_hall => Box::new(screen::hall::HallScreen::default()),

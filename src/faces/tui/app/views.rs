@@ -11,6 +11,7 @@ use podlab_app::tab::Tab;
 use super::screen_stack::LESSON_DEPTH;
 use super::task_hosts;
 use super::ui::Ui;
+use crate::screen::dashboard::{PreventScreen, TimelineScreen, ViewsScreen};
 use crate::screen::topology::Topology;
 use crate::screen::{Cover, panes};
 use crate::widget::top_bar::{Current, Header};
@@ -62,10 +63,11 @@ pub(super) fn show(ui: &mut Ui, tab: Tab) {
         Tab::Cluster | Tab::Hall => ui.show(View::Topology),
         Tab::Requests => ui.show(View::Load),
         Tab::Messages => ui.show(View::Trace),
-        Tab::Timeline => ui.show(View::Timeline),
-        Tab::Prevent => ui.show(View::Prevent),
+        Tab::Timeline | Tab::Prevent | Tab::More if !super::dashboard::is_shown(ui) => {}
+        Tab::Timeline => ui.stack.show_tab(TimelineScreen::default()),
+        Tab::Prevent => ui.stack.show_tab(PreventScreen::default()),
         Tab::Events => ui.show(View::Events),
-        Tab::More => ui.show(View::More),
+        Tab::More => ui.stack.show_tab(ViewsScreen::default()),
     }
 }
 

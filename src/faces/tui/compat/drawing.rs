@@ -85,10 +85,8 @@ fn view_of(tab: Tab) -> View {
         Tab::Hall | Tab::Cluster => View::Topology,
         Tab::Requests => View::Load,
         Tab::Messages => View::Trace,
-        Tab::Timeline => View::Timeline,
-        Tab::Prevent => View::Prevent,
-        Tab::Events => View::Events,
-        Tab::More => View::More,
+        // Only the dashboard has these tabs, and the released screens never show it.
+        Tab::Timeline | Tab::Prevent | Tab::Events | Tab::More => View::Events,
     }
 }
 

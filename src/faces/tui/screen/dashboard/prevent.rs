@@ -4,13 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_app::action::{Action, View};
+use podlab_app::action::Action;
 use podlab_app::dashboard::prevent::{self, Prevent};
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::lab::pane::Pane;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::tab::Tab;
 
 use super::line_of;
 use crate::hit::HitAreas;
@@ -53,7 +54,7 @@ impl Screen for PreventScreen {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text(View::Prevent.caption())
+        context.text(Tab::Prevent.caption())
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {

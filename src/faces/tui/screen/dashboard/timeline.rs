@@ -14,6 +14,7 @@ use podlab_app::lab::lines;
 use podlab_app::locale::minutes_and_seconds;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 
 use super::line_of;
@@ -91,7 +92,7 @@ impl Screen for TimelineScreen {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text(View::Timeline.caption())
+        context.text(Tab::Timeline.caption())
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {

@@ -4,11 +4,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_app::action::{Action, View};
+use podlab_app::action::Action;
 use podlab_app::dashboard::palette;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
+use podlab_app::tab::Tab;
 use podlab_app::text::fit;
 
 use crate::hit::HitAreas;
@@ -46,7 +47,7 @@ impl Screen for ViewsScreen {
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text(View::More.caption())
+        context.text(Tab::More.caption())
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
