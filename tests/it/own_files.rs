@@ -191,7 +191,10 @@ fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
         |(name, text)| report.contains(copy_of(name, text)["writeFile"]["bytes"].as_str().unwrap());
     assert_eq!(files.map(is_packed), [false, true, true, true]);
     assert!(printed.contains(":\n  copied\n  extended\n  map.yaml\n"), "{printed}");
-    Terminal::start(data.path(), "replay podlab-report.jsonl").sees("configmap/a created");
+    Terminal::start(data.path(), "replay podlab-report.jsonl")
+        .sees("This replay")
+        .types("k")
+        .sees("configmap/a created");
 }
 
 /// Stores an attempt with these inputs as podlab 0.4 did, which did not note the folder.

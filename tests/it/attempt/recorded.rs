@@ -63,7 +63,7 @@ fn the_app_tells_the_recorded_result_and_keeps_the_file_that_has_it() {
     fs::write(&path, &attempt).unwrap();
 
     let mut app = started(folder.path());
-    let screen = press(&mut app, "enter wait:200ms");
+    let screen = press(&mut app, "enter enter wait:200ms");
     app.close_attempt();
 
     let words = screen.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -285,6 +285,10 @@ fn draw_footer(
             let height = count.min(layout.middle().height);
             Rect { y: layout.footer.y - height, height, ..layout.footer }
         }
+        // So does what the user types below it.
+        count if super::dashboard::is_shown(ui) && layout.shell.y >= layout.body.y + count => {
+            Rect { y: layout.shell.y - count, height: count, ..layout.footer }
+        }
         _ => layout.message(rows.len()),
     };
     let message = ui.notifier.shown().map(|shown| (place, shown.meaning));

@@ -22,13 +22,16 @@ pub(super) fn settle(ui: &mut Ui) {
     let lesson = active.session.lesson();
     let sight = Sight {
         screens: screens
-            .filter(|it| !matches!(it, ScreenName::Prompt | ScreenName::Filter))
+            .filter(|it| {
+                !matches!(it, ScreenName::Prompt | ScreenName::Filter | ScreenName::Consent)
+            })
             .collect(),
         step: if lesson.assessment().is_some() { active.task } else { lesson.shown() },
         hints_left: lesson.hints_left(),
         tab: active.tab(),
         is_in_the_past: active.session.is_in_the_past(),
         has_full_screen_program: active.has_full_screen_program(),
+        is_dashboard: podlab_app::dashboard::is_shown(active),
     };
     if let Some(lines) = long_output.follow(sight, active.terminal()) {
         let context = ui.context_in(ui.area, ScreenName::Prompt);

@@ -147,16 +147,17 @@ fn languages_are_chosen_by_their_own_names() {
 #[test]
 fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
     let mut app = sandbox(plain(), Language::English);
-    let shown = expect(&mut app, "enter enter enter", &["nothing to solve"]);
+    let shown = expect(&mut app, "enter enter enter esc tab tab tab tab", &["nothing to"]);
     assert!(!shown.contains("Goal") && !app.session().unwrap().lesson().is_solved(), "{shown}");
-    expect(&mut app, "? f esc ? q", &["the other branch"]);
+    expect(&mut app, "esc ? f esc q down enter", &["the other branch"]);
 }
 
 #[test]
 fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
-    let shown = seen("? 9", LARGE);
+    let shown = seen("':load' enter", LARGE);
     assert!(["/s ", "└0:15", "ok ▲", "lost ▼"].iter().all(|text| shown.contains(text)), "{shown}");
-    let shown = seen("", (100, 30));
+
+    let shown = pressed(&mut super::in_lesson_layout(), "", (100, 30));
     assert!(shown.contains("Deployment web") && shown.matches(" …").count() == 3, "{shown}");
     assert_eq!(shown.matches('…').count(), 3, "only the names of Pods are shortened\n{shown}");
 }

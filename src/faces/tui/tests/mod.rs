@@ -93,6 +93,13 @@ static LESSON: LazyLock<Session> = LazyLock::new(|| {
     session
 });
 
+fn in_lesson_layout() -> App {
+    let mut app = app(Language::English, plain());
+    app.attach(LESSON.clone());
+    app.settle();
+    app
+}
+
 fn sandbox(theme: Theme, language: Language) -> App {
     let mut app = app(language, theme);
     app.attach(SANDBOX.clone());

@@ -98,7 +98,11 @@ fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
 #[test]
 fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
-        let shown = seen("'scale deployment web --replicas=18' enter ? > > > > 1", size);
+        let shown = pressed(
+            &mut super::in_lesson_layout(),
+            "'scale deployment web --replicas=18' enter ? > > > > 1",
+            size,
+        );
         shown.matches(" …").count()
     };
     assert_eq!(named(LARGE), 18);
@@ -171,8 +175,11 @@ fn why_tells_the_way_of_a_pod_in_plain_sentences() {
 #[test]
 fn a_quota_says_whom_it_refuses() {
     let quota = "'create quota small --hard=pods=3' enter ? > > esc";
-    let shown =
-        seen(&format!("{quota} 'scale deployment web --replicas=5' enter ? > > > 8"), LARGE);
+    let shown = pressed(
+        &mut super::in_lesson_layout(),
+        &format!("{quota} 'scale deployment web --replicas=5' enter ? > > > 8"),
+        LARGE,
+    );
     assert!(
         shown.contains("deployment/web: ") && shown.contains("quota: small, requested"),
         "{shown}"

@@ -126,7 +126,7 @@ fn a_reason_is_shown_only_after_the_guess() {
 
 #[test]
 fn a_pod_that_a_restarted_kubelet_refuses_is_reported_with_the_time_of_its_end() {
-    let mut learner = Learner::at("empty-sandbox", LARGE);
+    let mut learner = Learner::in_lesson_like("empty-sandbox", LARGE);
     learner.run("kubectl label node node-1 disk=ssd");
     learner.run(
         r#"kubectl run app --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'"#,

@@ -14,8 +14,8 @@ use crate::capture::picture;
 use crate::plain::PlainMode;
 use crate::typeset::markdown;
 
-fn in_sandbox(size: (u16, u16)) -> Learner {
-    Learner::with(sandbox(plain(), Language::English), size)
+fn in_lesson(size: (u16, u16)) -> Learner {
+    Learner::with(super::in_lesson_layout(), size)
 }
 
 fn file(learner: &Learner, name: &str) -> String {
@@ -29,7 +29,7 @@ fn example(name: &str) -> String {
 
 #[test]
 fn an_entry_takes_the_place_of_the_story_until_enter_has_paged_through_it() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     learner.run("docs svc");
     assert_snapshot!("service", learner.screen());
 
@@ -43,7 +43,7 @@ fn an_entry_takes_the_place_of_the_story_until_enter_has_paged_through_it() {
 
 #[test]
 fn a_term_of_the_story_is_underlined_and_opens_its_entry() {
-    let mut learner = in_sandbox(LARGE);
+    let mut learner = in_lesson(LARGE);
     let frame = learner.frame();
     let term = picture::find(&frame, "Service, and").unwrap();
     assert!(frame[term].modifier.contains(Modifier::UNDERLINED));
@@ -61,7 +61,7 @@ fn the_key_lists_the_terms_of_the_step_first_and_closes_the_list_again() {
 
 #[test]
 fn an_example_is_saved_by_a_flag_or_pasted_into_the_editor_by_a_click() {
-    let mut learner = in_sandbox((120, 60));
+    let mut learner = in_lesson((120, 60));
     learner.run("docs service --yaml > saved.yaml");
     assert!(!learner.screen().contains("DOCS"));
     assert_eq!(file(&learner, "saved.yaml"), example("service"));

@@ -182,7 +182,9 @@ fn choose(
         return about(index);
     }
 
-    let aftermath = problems.iter().position(is_new);
+    let aftermath = problems
+        .iter()
+        .position(|it| is_new(it) || it.kind.is_aftermath() && episode.is_repair(scene));
     match (outcome::of(scene, episode, aftermath.is_some()), aftermath) {
         (Some(headline), _) => (headline, None),
         (None, Some(index)) => about(index),

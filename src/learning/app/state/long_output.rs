@@ -11,13 +11,15 @@ use crate::screen_name::ScreenName;
 /// What the learner is looking at. Whoever changes it wants to see the other panes again.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Sight {
-    /// The open screens, without the shell and its search.
+    /// The open screens, without the shell, its search and a question that a command asks.
     pub screens: Vec<ScreenName>,
     pub step: usize,
     pub hints_left: usize,
     pub tab: u8,
     pub is_in_the_past: bool,
     pub has_full_screen_program: bool,
+    /// Its shell is so small that it has to grow even for the output after a `clear`.
+    pub is_dashboard: bool,
 }
 
 /// The outputs since the shell has last given the room back. They may all fit its usual size.
@@ -73,7 +75,9 @@ impl LongOutput {
         let was_watched = self.entered.take().is_some_and(|it| command_line::is_endless(&it));
         let was_cleared = terminal.cleared_at() > typed_at;
         self.loan.take_if(|_| was_cleared);
-        (!was_watched && !was_cleared).then_some(typed_at..line)
+        let is_dashboard = self.sight.as_ref().is_some_and(|sight| sight.is_dashboard);
+        let start = typed_at.max(terminal.cleared_at()).min(line);
+        (!was_watched && (!was_cleared || is_dashboard)).then_some(start..line)
     }
 
     /// Keeps at least these rows for the output of the command in this line.

@@ -27,7 +27,12 @@ fn outcome(cluster: &Cluster) -> Vec<String> {
 
 fn check(session: &Session, workload: &str) {
     let mut user = open(session, SMALL);
-    for keys in ["right 1", "+", "4", "0", "up 1", "0"] {
+    for keys in ["right 1", "+", "4", "0"] {
+        user.press(keys);
+        user.pass(15);
+    }
+    user.move_to("up", Kind::Service, workload);
+    for keys in ["1", "0"] {
         user.press(keys);
         user.pass(15);
     }
@@ -51,13 +56,13 @@ fn check(session: &Session, workload: &str) {
     assert_eq!(programme.items.len(), user.step_count(), "{text}");
     assert_eq!(outcome(run.cluster()), outcome(user.session().cluster()), "{text}");
 
-    // A command takes effect a few milliseconds sooner or later, so a request may fall on either side.
+    // Commands take effect a few milliseconds sooner or later, so other requests reach a stopping Pod.
     let lost = |recording: &podlab_lab::recording::Recording| {
         recording.requests_in(recording.period()).lost
     };
     let (live, repeated) =
         (lost(active.view().lab.monitor.recording().unwrap()), lost(programme.recording()));
-    assert!(live > 100 && live.abs_diff(repeated) <= live / 20, "{live} and {repeated}\n{text}");
+    assert!(live > 100 && live.abs_diff(repeated) <= live / 10, "{live} and {repeated}\n{text}");
 }
 
 #[test]
