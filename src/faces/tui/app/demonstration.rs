@@ -68,7 +68,7 @@ fn start(ui: &mut Ui, exhibit: Exhibit) -> Result<(), String> {
     }
     teacher_mut(ui).into_iter().for_each(Teacher::begin_presenting);
     ui.attach(session, Opening::New);
-    if exhibit == Exhibit::Lab {
+    if exhibit == Exhibit::Lab && !super::dashboard::is_shown(ui) {
         ui.execute(FailureList::open(None));
     }
     Ok(())
