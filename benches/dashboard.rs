@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use crossterm::event::{Event, KeyCode, KeyEvent};
 use divan::Bencher;
+// It links the programs that run in containers.
+use podlab as _;
 use podlab_app::symbols::Glyphs;
 use podlab_cli::play::{Options, app};
 use podlab_engine::SimDuration;
