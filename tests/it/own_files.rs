@@ -193,7 +193,7 @@ fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
     assert!(printed.contains(":\n  copied\n  extended\n  map.yaml\n"), "{printed}");
     Terminal::start(data.path(), "replay podlab-report.jsonl")
         .sees("This replay")
-        .types("k")
+        .types("k\x1bOS") // A letter leads to the shell, and F4 enlarges it.
         .sees("configmap/a created");
 }
 

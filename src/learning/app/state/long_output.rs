@@ -76,7 +76,8 @@ impl LongOutput {
         let was_cleared = terminal.cleared_at() > typed_at;
         self.loan.take_if(|_| was_cleared);
         let is_dashboard = self.sight.as_ref().is_some_and(|sight| sight.is_dashboard);
-        let start = typed_at.max(terminal.cleared_at()).min(line);
+        // The range begins one line before the output, where the command stands or stood.
+        let start = typed_at.max(terminal.cleared_at().saturating_sub(1)).min(line);
         (!was_watched && (!was_cleared || is_dashboard)).then_some(start..line)
     }
 
