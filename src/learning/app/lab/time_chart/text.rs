@@ -50,8 +50,10 @@ impl TimeChart {
             Sentence::new(format!("{node}  "), Meaning::Muted),
         ];
         for (index, piece) in row.pieces.iter().enumerate() {
-            let is_blank_end =
-                piece.look == Look::Empty && index + 1 == row.pieces.len() && row.note.is_empty();
+            let is_blank_end = piece.look == Look::Empty
+                && piece.label.is_empty()
+                && index + 1 == row.pieces.len()
+                && row.note.is_empty();
             if !is_blank_end {
                 parts.extend(drawn(piece, index > 0, symbols));
             }
