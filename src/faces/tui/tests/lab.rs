@@ -189,7 +189,9 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         skip_to_the_end(&mut learner);
         assert_says(&mut learner, remark);
         assert_says(&mut learner, "s to recover.");
-        assert!(!pane(&mut learner).contains("timed out waiting"), "{}", learner.screen());
+        // Requests to the deleted Pod time out, but no command may.
+        let told = pane(&mut learner).replace("the earlier ones has timed out", "");
+        assert!(!told.contains("timed out"), "{}", learner.screen());
         assert_eq!(learner.panes().side.contains("no room"), is_still_pending);
     }
 }
