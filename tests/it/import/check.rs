@@ -224,6 +224,7 @@ fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked
     pod/shop-7bdc97b474-8dz6g: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it. service/shop has no ready endpoint: none of its 2 Pods is ready.
     why service/shop
     If your real cluster has something that is missing here, such as a Secret or a label of a node, create it. Or let podlab make up what is missing, by starting it with `--make-up`.
+    `objects` lists what you can break, and `select NAME` shows its numbered actions. `headline` and `chart` describe the result.
     ");
 
     let (_, printed) = podlab(data.path(), "play --plain --from app --make-up");
