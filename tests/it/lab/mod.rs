@@ -10,6 +10,7 @@ mod experiments;
 mod judge;
 mod overlap;
 mod own_applications;
+mod pinned_json;
 mod questions;
 mod report_files;
 mod results;
