@@ -254,6 +254,7 @@ keep-running = If it is meant to keep running, give it a command that stays in t
 use-other-architecture = Use an image that is built for the node's architecture, or a node that has the image's architecture.
 use-other-port = Have one of the two programs listen on another port. containerPort alone does not change that.
 data-is-locked = The container { $container } cannot lock its data files, and { $other } uses { $claim } too. Only one server can have these files.
+data-left-on-node = The hostPath volume { $path } does not follow its Pod to another node. The earlier data is still on { $node }. To keep data wherever the Pod runs, use a PersistentVolumeClaim.
 data-misses-claim = { $claim } is mounted at { $mount }, but the image declares { $folder } as a VOLUME. What is written there misses the claim, and is lost with the container. To keep it, mount the claim at { $folder }.
 one-server-per-claim = Run one server on each claim: one replica with the strategy Recreate, or a StatefulSet with volumeClaimTemplates.
 await-restart = Wait for the next restart.

@@ -216,6 +216,7 @@ keep-running = 如果它该一直运行，给它一个留在前台的命令。�
 use-other-architecture = 改用为节点架构构建的镜像，或改用符合镜像架构的节点。
 use-other-port = 让其中一个程序改听别的端口。只改 containerPort 没有用。
 data-is-locked = 容器 { $container } 无法锁定它的数据文件，而 { $other } 也在使用 { $claim }。这些文件只能由一个服务器使用。
+data-left-on-node = hostPath 卷 { $path } 不会跟随 Pod 迁移到另一个节点，之前的数据仍留在 { $node } 上。要让数据跟随 Pod，请改用 PersistentVolumeClaim。
 data-misses-claim = { $claim } 挂载在 { $mount }，但镜像把 { $folder } 声明为 VOLUME。写到那里的内容不会进入 PVC，会随容器一起丢失。要保留它，请把 PVC 挂载到 { $folder }。
 one-server-per-claim = 每个 PVC 只运行一个服务器：使用一个副本和 Recreate 策略，或使用带 volumeClaimTemplates 的 StatefulSet。
 await-restart = 等下一次重启。

@@ -216,6 +216,7 @@ keep-running = 如果它該一直執行，給它一個留在前景的指令。�
 use-other-architecture = 改用為節點架構建置的映像檔，或改用符合映像檔架構的節點。
 use-other-port = 讓其中一個程式改聽別的連接埠。只改 containerPort 沒有用。
 data-is-locked = 容器 { $container } 無法鎖定它的資料檔案，而 { $other } 也在使用 { $claim }。這些檔案只能由一個伺服器使用。
+data-left-on-node = hostPath 磁碟區 { $path } 不會跟著 Pod 移到另一個節點，先前的資料仍留在 { $node } 上。若要讓資料跟著 Pod，請改用 PersistentVolumeClaim。
 data-misses-claim = { $claim } 掛載在 { $mount }，但映像檔把 { $folder } 宣告為 VOLUME。寫到那裡的內容不會進入 PVC，會隨容器一起消失。要保留它，請把 PVC 掛載到 { $folder }。
 one-server-per-claim = 每個 PVC 只執行一個伺服器：使用一個副本和 Recreate 策略，或使用帶 volumeClaimTemplates 的 StatefulSet。
 await-restart = 等下一次重啟。

@@ -2,7 +2,7 @@
 
 use podlab_cluster::Cluster;
 use podlab_kubectl::words::quoted;
-use podlab_model::patch::{Schema, apply_json, apply_strategic};
+use podlab_model::patch::{Schema, apply_json, apply_strategic, two_way};
 use podlab_model::well_known::LAST_APPLIED_ANNOTATION;
 use podlab_model::{Kind, Meta, ObjectKey};
 use serde_json::{Value, json};
@@ -45,6 +45,28 @@ impl FileEdit {
 }
 
 impl Setting {
+    pub(super) fn patch(&self, cluster: &Cluster) -> Option<Value> {
+        let (key, mut patch) = match self {
+            Self::Patch { object, patch, .. } => (object.clone(), patch.clone()),
+            Self::Field { field, value } => {
+                let source = field.source(cluster).past_defaults(cluster);
+                let old = cluster.object(&source.object)?.to_value();
+                let operation = json_patch_operation(&old, &source.pointer, value.as_ref())?;
+                let new = apply_json(&old, &json!([operation])).ok()?;
+                let patch =
+                    two_way(&old, &new, Schema::for_kind(source.object.kind.name())).ok()?;
+                (source.object, without_order(patch))
+            }
+        };
+
+        patch["kind"] = key.kind.name().into();
+        patch["metadata"]["name"] = (*key.name).into();
+        if !matches!(&*key.namespace, "" | "default") {
+            patch["metadata"]["namespace"] = (*key.namespace).into();
+        }
+        Some(patch)
+    }
+
     pub(super) fn in_file(&self, cluster: &Cluster) -> Option<FileEdit> {
         let (source, affected) = match self {
             Self::Field { field, .. } => {
@@ -85,5 +107,18 @@ impl Setting {
 
         let changed_text = Hunk::apply_all(&hunks, &file.text);
         Some(FileEdit { file: file.path, hunks, commands, changed_text })
+    }
+}
+
+/// Removes the directives that restate the order of a list, which a reader does not need.
+fn without_order(patch: Value) -> Value {
+    match patch {
+        Value::Object(fields) => fields
+            .into_iter()
+            .filter(|(name, _)| !name.starts_with("$setElementOrder/"))
+            .map(|(name, value)| (name, without_order(value)))
+            .collect(),
+        Value::Array(items) => items.into_iter().map(without_order).collect(),
+        other => other,
     }
 }

@@ -1,12 +1,14 @@
-//! A claim that is mounted, and still does not keep a server's data: another server has locked the
-//! files, or the image's `VOLUME` covers the folder.
+//! A volume that is mounted, and still does not keep a server's data: another server has locked the
+//! files, the image's `VOLUME` covers the folder, or a `hostPath` was left on another node.
 
-use podlab_machine::fs::path;
+use std::sync::Arc;
+
+use podlab_machine::fs::{Node, path};
 use podlab_model::core::VolumeMount;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
 use super::site::{Member, Site, last_words};
-use crate::diagnosis::lookup::in_namespace;
+use crate::diagnosis::lookup::{in_namespace, pod_key, workload_of};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::remedy::Remedy;
 use crate::diagnosis::verdict::Verdict;
@@ -15,6 +17,7 @@ findings! {
     pub(super) enum DataFinding {
         "data-is-locked" => Locked { container: String, claim: ObjectKey, other: ObjectKey },
         "data-misses-claim" => MissesClaim { claim: ObjectKey, mount: String, folder: String },
+        "data-left-on-node" => LeftOnNode { path: String, node: Arc<str> },
         "one-server-per-claim" => OneServer {},
     }
 }
@@ -60,6 +63,30 @@ pub(super) fn missed_claim(site: Site<'_>) -> Option<DataFinding> {
             })
         })
     })
+}
+
+/// A `hostPath` volume of a server with files on a node that runs no Pod of its workload any more.
+pub(super) fn left_on_node(site: Site<'_>) -> Option<DataFinding> {
+    let Site { cluster, pod, .. } = site;
+    let data_mounts = site.members().flat_map(|member| {
+        let folders = member.current().map_or(&[][..], |instance| &instance.image.spec.volumes);
+        let mounts = member.spec.volume_mounts.iter().flatten();
+        mounts.filter(move |mount| folders.contains(&mount.mount_path))
+    });
+    let folder = data_mounts.into_iter().find_map(|mount| {
+        let volume = pod.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
+        Some(&volume.host_path.as_ref()?.path)
+    })?;
+
+    let workload = workload_of(cluster, &site.key());
+    let mut siblings = in_namespace::<Pod>(cluster, pod.metadata.namespace());
+    siblings.retain(|other| workload_of(cluster, &pod_key(other)) == workload);
+    let old_home = cluster.nodes().iter().find(|node| {
+        let files = node.machine.host_files().get(&path::parts("/", folder));
+        matches!(files, Some(Node::Directory(files)) if !files.is_empty())
+            && siblings.iter().all(|sibling| sibling.node_name() != &*node.name)
+    })?;
+    Some(DataFinding::LeftOnNode { path: folder.clone(), node: Arc::clone(&old_home.name) })
 }
 
 fn is_locked_out(member: Member<'_>) -> bool {

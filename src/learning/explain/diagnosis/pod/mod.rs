@@ -101,7 +101,8 @@ pub(super) fn examine(cluster: &Cluster, pod: &Pod) -> Verdict {
         .or_else(|| container::first_problem(site))
         .unwrap_or_else(|| running::examine(site));
     let verdict = own_image::with_old_images(site, verdict).note_if(stand_in_note(cluster, pod));
-    let verdict = guess::with_limit_met(site, verdict.note_if(data::missed_claim(site)));
+    let verdict = verdict.note_if(data::missed_claim(site)).note_if(data::left_on_node(site));
+    let verdict = guess::with_limit_met(site, verdict);
     match component_in(site) {
         // Its spec is a file on the node, so no change through the API helps.
         Some(component) if verdict.health == Health::Unwell => {

@@ -126,6 +126,7 @@ pub(in crate::diagnosis) fn with_trouble_of(
         None => verdict
             .note_if(pods.first().and_then(|pod| own_image::rebuilt_in(Site::find(cluster, pod)?)))
             .note_if(pods.first().and_then(|pod| data::missed_claim(Site::find(cluster, pod)?)))
+            .note_if(pods.first().and_then(|pod| data::left_on_node(Site::find(cluster, pod)?)))
             .note_if(pods.first().and_then(|pod| super::stand_in_note(cluster, pod))),
     }
 }
