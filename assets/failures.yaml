@@ -46,6 +46,7 @@
     en: A Pod of ${name} is deleted.
     zh-Hant: ${name} 的一個 Pod 被刪除。
     zh-Hans: ${name} 的一个 Pod 被删除。
+  symptom: stop
   run: ["kubectl delete pod ${pod} --wait=false"]
   protections:
   - &pre-stop
@@ -200,6 +201,7 @@
     en: The container ${container} in Pod ${pod} is killed once.
     zh-Hant: Pod ${pod} 中的容器 ${container} 被強制終止一次。
     zh-Hans: Pod ${pod} 中的容器 ${container} 被强制终止一次。
+  symptom: crash
   run: ["fault KillContainer ${namespace}/${pod} ${container}"]
   protections:
   - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
@@ -350,6 +352,7 @@
     en: Pod ${pod} starts failing its readiness probe. Its containers keep running.
     zh-Hant: Pod ${pod} 的就緒探測開始失敗，它的容器仍繼續執行。
     zh-Hans: Pod ${pod} 的就绪探针开始失败，它的容器仍继续运行。
+  symptom: not-ready
   needs: [readiness-probe]
   run: ["kubectl annotate pod ${pod} podlab.dev/not-ready=true --overwrite"]
   # Unlike a name, a selector is no error if the Pod has been deleted meanwhile.
@@ -445,6 +448,7 @@
     en: ${name} reads a password from a Secret. The Secret is deleted, which nobody notices until a Pod is replaced ten seconds later.
     zh-Hant: ${name} 從 Secret 讀取密碼。Secret 被刪除了，直到十秒後有 Pod 被替換才有人發現。
     zh-Hans: ${name} 从 Secret 读取密码。Secret 被删除了，直到十秒后有 Pod 被替换才有人发现。
+  symptom: start-error
   needs: [stateless]
   prepare:
   - &secret {apply: {apiVersion: v1, kind: Secret, metadata: {name: lab-password}, stringData: {password: open-sesame}}}
@@ -539,6 +543,7 @@
     en: The Service ${service} now selects a label that no Pod has.
     zh-Hant: Service ${service} 現在選取一個沒有 Pod 具備的標籤。
     zh-Hans: Service ${service} 现在选取一个没有 Pod 具备的标签。
+  symptom: outage
   run: ["kubectl set selector service ${service} app=typo"]
   undo: &right-selector ["kubectl set selector service ${service} ${serviceSelector}"]
   protections:
@@ -563,6 +568,7 @@
     en: The Service ${service} now sends requests to port 9999, where nothing listens.
     zh-Hant: Service ${service} 現在把請求送到沒有程式監聽的連接埠 9999。
     zh-Hans: Service ${service} 现在把请求送到没有程序监听的端口 9999。
+  symptom: outage
   needs: [cluster-ip]
   run: [{service: {ports: [{port: "${servicePort}", targetPort: 9999}]}}]
   undo: &right-port [{service: {ports: [{port: "${servicePort}", targetPort: "${targetPort}"}]}}]
@@ -587,6 +593,7 @@
     en: A new version of ${name} starts, but never answers a request.
     zh-Hant: ${name} 的新版本會啟動，但從不回應請求。
     zh-Hans: ${name} 的新版本会启动，但从不响应请求。
+  symptom: rollout
   needs: [service, shell]
   run: [{container: {command: [sh, -c, "trap exit TERM; sleep 86400 & wait"]}}]
   undo: ["${rollback}"]
@@ -604,6 +611,7 @@
     en: Every Pod of ${name} is replaced, as in any release.
     zh-Hant: ${name} 的每個 Pod 都被替換，就像每次發布一樣。
     zh-Hans: ${name} 的每个 Pod 都被替换，就像每次发布一样。
+  symptom: rollout
   run: ["kubectl rollout restart ${workload}"]
   protections:
   - *readiness
@@ -628,6 +636,7 @@
     en: For one minute, a crowd sends up to 20 more requests a second to ${service}.
     zh-Hant: 在一分鐘內，一群訪客每秒向 ${service} 多送出最多 20 個請求。
     zh-Hans: 在一分钟内，一群访客每秒向 ${service} 多发出最多 20 个请求。
+  symptom: injected
   needs: [visitors, no-policy]
   # The crowd is no part of the application, whose quota must not count it.
   # The pauses vary around 50 ms. A crowd in step with the visitors would always be just ahead of them, or just behind.
@@ -655,9 +664,10 @@
   words: [metrics-server, hpa, unknown, top, monitoring, FailedGetResourceMetric]
   target: service
   say:
-    en: ${name} has an autoscaler. metrics-server is scaled to zero, and a crowd sends up to 20 more requests a second for one minute.
-    zh-Hant: ${name} 有自動擴縮器。metrics-server 被縮減到零，接著一群訪客在一分鐘內每秒多送出最多 20 個請求。
-    zh-Hans: ${name} 有自动扩缩器。metrics-server 被缩容到零，接着一群访客在一分钟内每秒多发出最多 20 个请求。
+    en: podlab gives ${name} an autoscaler. metrics-server is scaled to zero, and a crowd sends up to 20 more requests a second for one minute.
+    zh-Hant: podlab 為 ${name} 加上自動擴縮器。metrics-server 被縮減到零，接著一群訪客在一分鐘內每秒多送出最多 20 個請求。
+    zh-Hans: podlab 为 ${name} 添加自动扩缩器。metrics-server 被缩容到零，接着一群访客在一分钟内每秒多发出最多 20 个请求。
+  symptom: no-metrics
   needs: [scalable, metrics, visitors, no-policy]
   prepare:
   - apply:
@@ -696,6 +706,7 @@
     en: ${database} is stopped for one minute.
     zh-Hant: ${database} 停止一分鐘。
     zh-Hans: ${database} 停止一分钟。
+  symptom: outage
   run:
   - kubectl scale ${database} --replicas=0
   - sleep 60
@@ -742,6 +753,7 @@
     en: CoreDNS is scaled to zero, so no name can be looked up.
     zh-Hant: CoreDNS 被縮減到零，任何名稱都無法解析。
     zh-Hans: CoreDNS 被缩减到零，任何名称都无法解析。
+  symptom: outage
   run: [kubectl -n kube-system scale deployment/coredns --replicas=0]
   undo: &dns-back ["kubectl -n kube-system scale deployment/coredns --replicas=${dnsReplicas}"]
   watch: 40s
@@ -765,6 +777,7 @@
     en: A NetworkPolicy selects ${name} and allows nobody to call it.
     zh-Hant: 一個 NetworkPolicy 選取了 ${name}，且不允許任何人呼叫它。
     zh-Hans: 一个 NetworkPolicy 选取了 ${name}，且不允许任何人调用它。
+  symptom: outage
   needs: [service, visitors, policies, no-policy]
   run:
   - apply:
@@ -837,9 +850,10 @@
   words: [full, No space left on device, expand, resize, pvc]
   target: claim
   say:
-    en: ${name} writes a file of ${claimMebibytes} MiB to the claim ${claim}, which is all that it has room for.
-    zh-Hant: ${name} 向 PVC ${claim} 寫入 ${claimMebibytes} MiB 的檔案，正好是它的全部容量。
-    zh-Hans: ${name} 向 PVC ${claim} 写入 ${claimMebibytes} MiB 的文件，正好是它的全部容量。
+    en: ${name} writes a ${claimMebibytes} MiB file to the PVC ${claim}, which is the size that the PVC requests.
+    zh-Hant: ${name} 向 PVC ${claim} 寫入 ${claimMebibytes} MiB 的檔案，正好是這個 PVC 請求的大小。
+    zh-Hans: ${name} 向 PVC ${claim} 写入 ${claimMebibytes} MiB 的文件，正好是这个 PVC 请求的大小。
+  symptom: volume-full
   needs: [shell]
   run: ["kubectl exec ${pod} -c ${container} -- dd if=/dev/zero of=${mount}/lab-big bs=1M count=${claimMebibytes} || true"]
   check: kubectl exec ${pod} -c ${container} -- dd if=/dev/zero of=${mount}/lab-order bs=1M count=2
@@ -867,6 +881,7 @@
     en: ${node} loses power while ${name} uses the claim ${claim} there.
     zh-Hant: ${name} 正在 ${node} 上使用 PVC ${claim}，而該節點斷電了。
     zh-Hans: ${name} 正在 ${node} 上使用 PVC ${claim}，而该节点断电了。
+  symptom: node-out
   needs: [second-node]
   run: ["fault NodeDown ${node}"]
   undo: &power-on ["fault NodeUp ${node}"]
@@ -904,6 +919,7 @@
     en: ${name} saves a file in an emptyDir, and then its Pod is replaced.
     zh-Hant: ${name} 把檔案存進 emptyDir，接著它的 Pod 被替換。
     zh-Hans: ${name} 把文件存进 emptyDir，接着它的 Pod 被替换。
+  symptom: volume-removed
   needs: [stateless, shell]
   prepare:
   - pod:
@@ -949,6 +965,7 @@
     en: The claim ${claim} is deleted, and ten seconds later the Pod that uses it.
     zh-Hant: PVC ${claim} 被刪除，十秒後使用它的 Pod 也被刪除。
     zh-Hans: PVC ${claim} 被删除，十秒后使用它的 Pod 也被删除。
+  symptom: volume-removed
   run:
   - kubectl delete pvc ${claim} --wait=false
   - sleep 10
@@ -1072,6 +1089,7 @@
     en: ${name} gets a CPU limit of 30m. Work beyond it is not killed, but has to wait.
     zh-Hant: ${name} 的 CPU 上限被設為 30m。超出的工作不會被終止，但必須等待。
     zh-Hans: ${name} 的 CPU 上限被设为 30m。超出的工作不会被终止，但必须等待。
+  symptom: slow
   run: ["kubectl set resources ${workload} -c ${container} --requests=cpu=30m --limits=cpu=30m"]
   undo: ["${rollback}"]
   protections:
@@ -1096,6 +1114,7 @@
     en: ${master} loses power.
     zh-Hant: ${master} 斷電了。
     zh-Hans: ${master} 断电了。
+  symptom: node-out
   run: ["fault NodeDown ${master}"]
   undo: ["fault NodeUp ${master}"]
   cost: api
@@ -1131,6 +1150,7 @@
     en: "A majority of the masters lose power: ${majority}."
     zh-Hant: 過半數的 master 斷電了：${majority}。
     zh-Hans: 过半数的 master 断电了：${majority}。
+  symptom: no-writes
   run: ["for master in ${majority}; do fault NodeDown $master; done"]
   undo: ["for master in ${majority}; do fault NodeUp $master; done"]
   cost: api
@@ -1159,6 +1179,7 @@
     en: The network no longer connects ${master} to the other machines.
     zh-Hant: 網路不再連通 ${master} 與其他機器。
     zh-Hans: 网络不再连通 ${master} 与其他机器。
+  symptom: node-out
   needs: [three-masters]
   run: ["fault Disconnect ${master}"]
   undo: ["fault Reconnect ${master}"]
@@ -1178,6 +1199,7 @@
     en: kube-apiserver is stopped on ${master}. The machine and its etcd member keep running.
     zh-Hant: ${master} 上的 kube-apiserver 被停止。這台機器和它的 etcd 成員仍繼續執行。
     zh-Hans: ${master} 上的 kube-apiserver 被停止。这台机器和它的 etcd 成员仍继续运行。
+  symptom: injected
   run: ["fault StopComponent kube-apiserver ${master}"]
   undo: ["fault StartComponent kube-apiserver ${master}"]
   # The scheduler and the controller manager on that master give up their leases only after 10s.
@@ -1198,6 +1220,7 @@
     en: Each write to etcd's disk on ${master} now takes 2s.
     zh-Hant: ${master} 上的 etcd 現在每次寫入磁碟都要 2 秒。
     zh-Hans: ${master} 上的 etcd 现在每次写入磁盘都要 2 秒。
+  symptom: injected
   # That is as long as the longest election timeout, so a leader always loses the lead.
   run: ["fault SlowDisk ${master} 2000"]
   undo: ["fault SlowDisk ${master} ${diskMillis}"]
@@ -1217,6 +1240,7 @@
     en: The scheduler is stopped on every master, and a Pod of ${name} has to be replaced.
     zh-Hant: 每台 master 上的排程器都被停止，而 ${name} 的一個 Pod 需要替換。
     zh-Hans: 每台 master 上的调度器都被停止，而 ${name} 的一个 Pod 需要替换。
+  symptom: no-leader
   needs: [workload]
   run: [fault StopComponent kube-scheduler, "kubectl delete pod ${pod} --wait=false"]
   undo: &start-scheduler [fault StartComponent kube-scheduler]
@@ -1242,6 +1266,7 @@
     en: A client rewrites one large object until its old versions fill etcd.
     zh-Hant: 一個用戶端不斷改寫一個大物件，直到舊版本塞滿 etcd。
     zh-Hans: 一个用户端不断改写一个大对象，直到旧版本塞满 etcd。
+  symptom: no-writes
   needs: [master-machines]
   run: [fault FillEtcd]
   undo: &make-room
@@ -1271,6 +1296,7 @@
     en: A year has passed, and nobody has renewed the certificates of the control plane.
     zh-Hant: 一年過去了，沒有人更新控制平面的憑證。
     zh-Hans: 一年过去了，没有人更新控制平面的证书。
+  symptom: no-writes
   needs: [master-machines]
   run: [fault AgeCertificates 365]
   undo: &renew
@@ -1298,6 +1324,7 @@
     en: ${node} loses power.
     zh-Hant: ${node} 斷電了。
     zh-Hans: ${node} 断电了。
+  symptom: node-out
   run: ["fault NodeDown ${node}"]
   undo: *power-on
   protections: [*toleration, *replicas, *min-replicas, *readiness, *out-of-service]
@@ -1315,6 +1342,7 @@
     en: ${node} is drained for maintenance.
     zh-Hant: ${node} 因維護而被排空。
     zh-Hans: ${node} 因维护而被排空。
+  symptom: eviction
   check: kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout=2m
   undo: ["kubectl uncordon ${node}"]
   protections:
@@ -1356,6 +1384,7 @@
     en: Something fills the disk of ${node}.
     zh-Hant: 有東西塞滿了 ${node} 的磁碟。
     zh-Hans: 有东西塞满了 ${node} 的磁盘。
+  symptom: node-out
   run: ["fault FillDisk ${node}"]
   undo: ["fault FreeDisk ${node}"]
   watch: 40s
@@ -1384,6 +1413,7 @@
     en: The kubelet of ${node} is stopped. The containers there keep running.
     zh-Hant: ${node} 的 kubelet 被停止，那裡的容器仍繼續執行。
     zh-Hans: ${node} 的 kubelet 被停止，那里的容器仍继续运行。
+  symptom: node-out
   run: ["fault StopComponent kubelet ${node}"]
   undo: ["fault StartComponent kubelet ${node}"]
   protections: [*toleration, *replicas]
@@ -1401,6 +1431,7 @@
     en: Rack ${rack} loses power, and with it every node in it.
     zh-Hant: 機櫃 ${rack} 斷電了，裡面的每個節點也跟著斷電。
     zh-Hans: 机柜 ${rack} 断电了，里面的每个节点也随之断电。
+  symptom: node-out
   run: ["${rackOff}"]
   undo: ["${rackOn}"]
   protections:
@@ -1441,6 +1472,7 @@
     en: "Every node of the zone ${zone} loses power: ${zoneNodes}."
     zh-Hant: 可用區 ${zone} 的每個節點都斷電了：${zoneNodes}。
     zh-Hans: 可用区 ${zone} 的每个节点都断电了：${zoneNodes}。
+  symptom: node-out
   run: ["for node in ${zoneNodes}; do fault NodeDown $node; done"]
   undo: ["for node in ${zoneNodes}; do fault NodeUp $node; done"]
   protections:
@@ -1480,6 +1512,7 @@
     en: The network no longer connects ${node} to the other machines.
     zh-Hant: 網路不再連通 ${node} 與其他機器。
     zh-Hans: 网络不再连通 ${node} 与其他机器。
+  symptom: node-out
   run: ["fault Disconnect ${node}"]
   undo: ["fault Reconnect ${node}"]
   protections: [*toleration, *replicas]
@@ -1496,6 +1529,7 @@
     en: Each TCP request to a Pod of ${name} arrives ${delay} late. Its probes and its own calls are not delayed.
     zh-Hant: 送往 ${name} 的 Pod 的每個 TCP 請求都晚 ${delay} 才到。它的探測和它自己發出的呼叫不受影響。
     zh-Hans: 发往 ${name} 的 Pod 的每个 TCP 请求都晚 ${delay} 才到。它的探针和它自己发出的调用不受影响。
+  symptom: slow
   run: ["kubectl annotate pod ${pods} podlab.dev/delay=${delay} --overwrite"]
   undo: &no-delay
   - kubectl get pod ${pods} --ignore-not-found -o name | xargs -I POD kubectl -n ${namespace} annotate POD podlab.dev/delay-
@@ -1520,6 +1554,7 @@
     en: Half of the packets to and from ${node} are lost.
     zh-Hant: 進出 ${node} 的封包有一半遺失。
     zh-Hans: 进出 ${node} 的封包有一半丢失。
+  symptom: injected
   needs: [visitors]
   run: ["fault LossyNetwork ${node} 50"]
   undo: ["fault LossyNetwork ${node} 0"]

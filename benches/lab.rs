@@ -6,7 +6,8 @@ use std::sync::Arc;
 use divan::Bencher;
 use podlab::scenario::Run;
 use podlab_engine::SimDuration;
-use podlab_lab::{Comparison, Programme, Rehearsal, variants};
+use podlab_lab::variants::Variants;
+use podlab_lab::{Comparison, Programme, Recipe, Series};
 use podlab_scenario::failure::{self, Plan};
 use podlab_scenario::{catalog, run};
 
@@ -31,8 +32,9 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
 
     bencher.bench_local(|| {
         let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
-        let outcome =
-            Rehearsal::new(&cluster, &plan).patient().finish().expect("it can be caused").outcome;
+        let recipe = Recipe::of_plan(run.scenario(), Arc::clone(&plan), None);
+        let trial = recipe.start(&cluster, SimDuration::ZERO).expect("it has a Pod").finish();
+        let outcome = trial.programme.only_account().expect("it can be caused").outcome.clone();
         Comparison::new(Arc::clone(run.scenario()), &cluster, plan, outcome).finish()
     });
 }
@@ -45,14 +47,16 @@ fn bad_day() -> Programme {
 }
 
 /// `pod-shutdown` alone, and on one thread with the five further runs that its variant takes.
-#[divan::bench(args = [1, 6], sample_count = 5)]
-fn runs_for_variants(count: usize) -> Vec<variants::Column> {
+#[divan::bench(args = [false, true], sample_count = 5)]
+fn runs_for_variants(plays_variants: bool) -> Variants {
     let scenario = catalog::find("pod-shutdown").expect("it loads").expect("it comes with podlab");
     let start = run::settled(&scenario, 1).expect("it opens");
     let played = Programme::finished(run::delayed(&scenario, &start, SimDuration::ZERO));
-    let columns = variants::columns(&played, &start);
-    variants::jobs(&columns).take(count).for_each(variants::Job::play);
-    columns
+    let mut variants = Variants::new(&played, &start, Vec::new());
+    if plays_variants {
+        variants.open_series().for_each(Series::finish);
+    }
+    variants
 }
 
 /// An experiment in which a Pod is deleted every half minute, with each workload in turn.

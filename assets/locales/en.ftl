@@ -1608,42 +1608,64 @@ lab-what-happened = What happened
 lab-now = Now
 lab-preparing = podlab prepares the failure.
 lab-refused = The failure could not be caused: { $error }
-lab-lost = Visitors lost { $lost } of { $sent } requests.
-lab-lost-so-far = Visitors have lost { $lost } of { $sent } requests so far.
+lab-lost = { $lost } of { $sent } requests failed.
+lab-lost-own = Failed requests that it caused: { $lost }.
+lab-lost-so-far = { $lost } of { $sent } requests have failed so far.
 lab-lost-by-client = At each address: { $clients }.
 lab-lost-of-client = `{ $name }` { $lost } of { $sent }
-lab-lost-none = It cost none of the visitors' { $sent } requests.
+lab-lost-none = All { $sent } requests succeeded.
+lab-lost-none-itself = The failure itself caused no failed request.
+lab-lost-in-setup = Failed requests during the rollout that set it up: { $lost }.
+lab-lost-in-repair = Failed requests during the rollout that repaired it: { $lost }.
+lab-sentence = { $text }.
 lab-stopped = The container took { $time } to stop.
 lab-data-may-have-copies = A Pod of { $name } has lost its data. The other replicas may have copies of it, which podlab cannot tell.
-lab-recovered = It took { $time } to recover.
-lab-unharmed = No harm was measured.
+lab-recovered = Recovery took { $time }.
+lab-unharmed = No impact was measured.
+lab-withstood = The application withstood the failure.
 lab-lasts = This does not recover by itself.
 lab-open = It has not recovered in { $time }.
-lab-stand-in = A stand-in ran for { $images }. The result and any advice rest on its start of { $time } and its clean exit on SIGTERM.
-lab-unreached = No request reaches { $name }, so what visitors would lose by this was not measured.
+lab-stand-in = A placeholder ran for the unknown image { $images }. The result assumes that it starts in { $time } and exits cleanly on SIGTERM.
+lab-unreached = No request reaches { $name }, so failed requests were not measured.
 lab-name-a-path = If it speaks HTTP, `--path /PATH` names a page that it answers.
-lab-no-symptom = The symptom did not appear: { $symptom ->
+lab-no-symptom = The failure had no effect: { $symptom ->
     [pending] no Pod stayed Pending.
     [refused] no Pod was refused.
     [pull-error] no image failed to be pulled.
     [crash] no container crashed.
     [out-of-memory] no container ran out of memory.
     [probe-failure] no probe had a container stopped.
+    [stop] no Pod was stopped.
+    [not-ready] no Pod failed its readiness probe.
+    [start-error] no container failed to start.
+    [rollout] no rollout started.
+    [eviction] no Pod was evicted.
+    [outage] every Service kept answering.
+    [slow] no request became slower.
+    [no-metrics] no autoscaler missed its metrics.
+    [volume-full] the volume did not fill up. A hostPath or local volume does not enforce the size of its PVC.
+    [volume-removed] no volume was removed.
+    [node-out] no node went down.
+    [no-leader] every component kept its leader.
+    [no-writes] the API server kept accepting writes.
+    [injected] its commands did not finish.
     *[sigkill] no container had to be killed with SIGKILL.
     }
+lab-no-new-symptom = The failure had no effect beyond what was broken before.
 lab-cure = To repair it:
 lab-lesson = Lesson: podlab play { $name }
-lab-seconds = { $seconds } s
+lab-seconds = { $seconds }s
 lab-minutes = { $seconds ->
-    [0] { $minutes } min
-    *[other] { $minutes } min { $seconds } s
+    [0] { $minutes }m
+    *[other] { $minutes }m{ $seconds }s
     }
 lab-same-with = The same failure with
-lab-unchanged = nothing changed
+lab-unchanged = baseline
+lab-no-edit = nothing changed
 lab-no-further-change = no further change
 lab-range = { $least } to { $most }
-lab-no-difference = no difference
-lab-by-requests = requests lost
+lab-no-difference = no clear difference
+lab-by-requests = failed requests
 lab-by-recovery = time to recover
 lab-by-outage = time without a Pod
 lab-by-stopping = time to stop
@@ -1659,29 +1681,28 @@ lab-note-lasts = in { $time }, and still broken
 lab-note-stuck = still needs a repair
 lab-note-check = the command does not succeed
 lab-note-exit = exit code { $code }
-lab-note-lost = requests lost: { $lost }
-lab-note-also-lost = (requests lost: { $lost })
+lab-note-lost = failed requests: { $lost }
+lab-note-also-lost = (failed requests: { $lost })
 lab-note-trying = being tried in a copy
 lab-note-after-cure = (recovered { $time } after the repair)
 lab-empty-node = No Pod of the application runs on { $node }.
 lab-own-value = The bar is for the suggested value. The next run measures yours.
 lab-note-other-instants = at other instants
-lab-by-one-workload = { $measure }, { $name } alone
 lab-note-cached = with no image to pull
 lab-note-impossible = does not work here: { $error }
-lab-end-harmless = No harm was measured, so there is nothing to compare.
-lab-end-prevents = With { $title }, no harm was measured.
-lab-end-helps-most = The harm is least with { $title }, but some remains.
+lab-end-harmless = No impact was measured, so there is nothing to compare.
+lab-end-prevents = With { $title }, no impact was measured.
+lab-end-helps-most = The result is best with { $title }, although that does not prevent every effect of the failure.
 lab-end-only-cures = Of these, only a repair helps: { $title }.
 lab-end-loses-data = To keep its data, the database's data folder has to be on a mounted volume that its next Pod gets too, also on another node.
-lab-end-alone = { $first } That is about { $name } alone; name another workload to compare its protections.
-lab-end-neighbours = { $first } That is about { $name } alone. The failure also takes down { $others }, and the rows leave out what that costs.
-lab-end-shields = With { $title }, no request is lost, although the failure still has to be repaired.
-lab-end-ends = With { $title }, the failure needs no repair, but no fewer requests are lost.
-lab-end-may-help = With { $title }, no request was lost, but so few were lost without it that this may be chance.
-lab-end-always-killed = In every row a container had to be killed, so the cause is in how its program takes the signal. `podlab play sigterm` shows the ways to mend that.
-lab-end-nothing-helps = Nothing that was tried helps.
-lab-end-nothing-offered = The usual protections are in place already, or do not suit this workload.
+lab-end-alone = { $first } These fixes change only { $name }.
+lab-end-neighbours = { $first } These fixes change only { $name }. The failure also takes down { $others }.
+lab-end-shields = With { $title }, no request fails, although the failure still has to be repaired.
+lab-end-ends = With { $title }, the failure needs no repair, but just as many requests fail.
+lab-end-may-help = With { $title }, no request failed, but so few failed without it that this may be chance.
+lab-end-always-killed = In every row a container had to be killed, so the cause is how its program handles the signal. `podlab play sigterm` shows how to fix that.
+lab-end-nothing-helps = None of these fixes is clearly better than the baseline.
+lab-end-nothing-offered = The usual fixes are in place already, or do not suit this workload.
 lab-all-workload = workload
 lab-all-rollout = a rollout
 lab-all-sigterm = a deleted Pod
@@ -1721,9 +1742,9 @@ lab-masters = { $count ->
     [one] one master
    *[other] { $count } masters
     }
-lab-harmless-now = This time, no harm was measured.
+lab-harmless-now = This time, no impact was measured.
 lab-needed-repair = needed a repair
-lab-no-harm = no harm
+lab-no-harm = no impact
 lab-edited = Since then you have changed: { $changes }. Type `again` to run the same failure with that.
 lab-repeating = podlab repairs the failure and waits until your changes are rolled out. Then it runs the same failure again.
 lab-protection-refused = The change could not be applied: { $error }
@@ -1747,8 +1768,8 @@ key-lab-open = open the lab
 key-lab-cause = break it
 key-lab-repair = repair it
 lab-earlier = Already broken before: { $finding }
-lab-lost-anyway = Meanwhile visitors lost { $lost } more, for which something else is charged.
-lab-no-further-harm = It did no further harm.
+lab-lost-anyway = Failed requests with another cause in the same period: { $lost }.
+lab-no-further-harm = It had no further impact.
 lab-repairing = podlab repairs the last failure first, and waits until all is well.
 lab-repairs-first = This is repaired first: { $titles }.
 lab-repaired-first = This was repaired first: { $titles }.
@@ -1792,8 +1813,8 @@ board-missed-requestsLost = { $amount ->
     [one] It lost 1 request
    *[other] It lost { $amount } requests
     } (limit: { $limit }).
-board-missed-secondsToRecover = It took { $amount } s to recover, and may take { $limit } s.
-board-missed-secondsWithoutPod = No Pod was ready for { $amount } s; { $limit } s are allowed.
+board-missed-secondsToRecover = Recovery took { $amount }s (limit: { $limit }s).
+board-missed-secondsWithoutPod = No Pod was ready for { $amount }s (limit: { $limit }s).
 board-void = No failure counts. { $reason }
 board-missing = { $object } is gone, and has to stay.
 board-quota-changed = { $object } is the budget, and has been changed.
@@ -1816,7 +1837,9 @@ experiment-why-no-workload = no workload was hit.
 experiment-why-no-stop = no container of the workload was stopped.
 experiment-why-no-check = this failure has no command that checks its result.
 experiment-why-lasts = the failure lasts, so its cost has no end. `for` repairs it.
-experiment-why-hidden = something else did the same harm meanwhile. Repair that first, or give this entry a later time.
+experiment-why-hidden = another failure had the same impact at that time. Repair that first, or move this entry to a later time.
+experiment-why-outdated-model = the entry changed an address or an Ingress that the simulated requests still use as before. Send requests with `load`, or write the `calls` under `workloads`.
+experiment-why-no-effect = the failure had no effect here. Choose another target or failure.
 experiment-not-measured = not measured
 experiment-impossible = could not happen
 experiment-unfinished = not yet
@@ -1828,22 +1851,19 @@ experiment-some-impossible = { $count ->
    *[other] { $count } failures could not happen.
 }
 experiment-all-met = { $count ->
-    [one] The expectation is met.
-    [2] Both expectations are met.
-   *[other] All { $count } expectations are met.
+    [one] 1 expectation passed.
+    [2] Both expectations passed.
+   *[other] All { $count } expectations passed.
 }
 experiment-some-missed = { $count ->
-    [one] The expectation is missed.
-   *[other] { $missed ->
-        [one] 1 of { $count } expectations is missed.
-       *[other] { $missed } of { $count } expectations are missed.
-    }
+    [one] 1 expectation failed.
+   *[other] { $missed } of { $count } expectations failed.
 }
 experiment-next = in { $time }
 experiment-plain-next = Next: { $title }. `wait 30s` lets time pass.
 experiment-column-failure = failure
 experiment-column-target = target
-lab-more-harms = There are { $count } more harms of these kinds.
+lab-more-harms = There are { $count } more effects of these kinds.
 lab-more-pods = { $count ->
     [one] (Another Pod at { $last }.)
     *[other] ({ $count } more Pods, until { $last }.)
@@ -1852,7 +1872,7 @@ lab-more-times = { $count ->
     [one] (Again at { $last }.)
     *[other] ({ $count } more times, until { $last }.)
     }
-lab-who-pods = { $count } Pods of { $name }
+lab-who-pods = { $count } { $name } Pods
 lab-who-nodes = { $count } machines
 lab-who-requests = requests
 lab-who-client = requests ({ $name })
@@ -1874,7 +1894,8 @@ lane-machine = { $state ->
 lane-endpoints = endpoints
 lane-replicas = ready/wanted
 lane-no-endpoints = 0
-lane-misrouted = leads nowhere
+lane-misrouted = wrong port
+lane-silent = no answer
 lane-full = full
 lane-no-leader = no leader
 lane-no-writes = no writes
@@ -1894,15 +1915,22 @@ lane-key-stopping = stopping
 lane-key-waiting = waiting
 lane-key-some-lost = some lost
 lane-key-failed = failed
+lane-key-fold = time without changes, shortened
 harm-data-lost = The data of { $name } is lost.
-harm-volume-full = The claim { $name } was full for { $time }.
-harm-no-changes = kubectl could change nothing for { $time }.
+harm-volume-full = PVC { $name } was full for { $time }.
+harm-no-changes = The API server rejected writes for { $time }.
 harm-no-leader = No { $name } was active for { $time }.
 harm-stuck = { $count ->
-    [one] A Pod of { $name } was { $status } for { $time }.
-    *[other] { $count } Pods of { $name } were { $status } for up to { $time }.
+    [one] 1 { $name } Pod { $running ->
+        [yes] was not ready
+        *[other] stayed in { $status }
+        } for { $time }.
+    *[other] { $count } { $name } Pods { $running ->
+        [yes] were not ready
+        *[other] stayed in { $status }
+        } for up to { $time }.
     }
-harm-refused = A new Pod of { $name } could not be created.
+harm-refused = A new { $name } Pod could not be created.
 harm-crashed = { $count ->
     [one] A container of { $name } failed once.
     *[other] Containers of { $name } failed { $count } times.
@@ -1912,9 +1940,9 @@ harm-killed = It took SIGKILL to stop { $name }, after { $time }.
 harm-failed-stop = A Pod of { $name } did not stop as its manifest intends.
 harm-no-ready-pod = { $name } had no ready Pod for { $time }.
 harm-few-replicas = { $name } had { $ready } of { $wanted } replicas ready for { $time }.
-harm-unreachable = The Service { $name } led nowhere for { $time }.
-harm-command-failed = A command has failed.
-harm-requests-lost = Visitors lost { $lost } requests.
+harm-unreachable = Service { $name } did not answer for { $time }.
+harm-command-failed = A command failed.
+harm-requests-lost = Failed requests: { $lost }.
 harm-lasts = It has not recovered.
 brief-data-lost = data lost
 brief-volume-full = full for { $time }
@@ -1934,7 +1962,7 @@ brief-killed = SIGKILL after { $time }
 brief-failed-stop = stops badly
 brief-no-ready-pod = no ready Pod for { $time }
 brief-few-replicas = { $ready } of { $wanted } replicas for { $time }
-brief-unreachable = led nowhere for { $time }
+brief-unreachable = no answer for { $time }
 brief-command-failed = a command failed
 brief-requests-lost = { $lost } lost
 brief-lasts = not recovered
@@ -1943,6 +1971,8 @@ brief-exit = exit { $code } after { $time }
 brief-exit-at-once = exit { $code } at once
 brief-data-kept = data kept
 brief-nothing-matched = changed nothing
+brief-not-replaced = not replaced
+brief-no-effect = no effect
 end-one = At the end, { $last }.
 end-several = At the end, { $first }, and { $last }.
 end-separator = {", "}
@@ -1966,16 +1996,18 @@ end-machine = { $state ->
     *[other] { $name } reports { $state }
     }
 end-no-leader = no { $name } is active
-end-no-changes = kubectl can change nothing
+end-no-changes = the API server rejects writes
 end-job-failed = { $name } has failed
 end-losing = { $name } still fail
-end-unreachable = { $name } leads nowhere
+end-unreachable = { $name } does not answer
 end-full = { $name } is full
-end-more = { $count } more things are not well
+end-more = { $count } more objects are unhealthy
 experiment-whole-run = The whole run
 experiment-column-result = result
 experiment-column-lost = lost
 experiment-unexplained = outside any entry
+experiment-setup = rollout of the setup
+experiment-repair = rollout of the repair
 experiment-total = { $sent } requests in { $time }
 experiment-unknown-losses = ? stands where lost requests were not measured, or are counted for another entry.
 experiment-exit-code = It fails with exit code { $code }.
@@ -1984,6 +2016,13 @@ experiment-why-nothing-matched = its commands changed nothing. Check their names
 experiment-why-blocked = its rollout or drain never finished. If that is the point, also expect `recovered: false` of a rollout, or `checkFailed: true` of a drain.
 experiment-warning-stuck-rollout = Warning: the rollout that started at { $clock } never finished. If that is intended, expect `recovered: false`.
 experiment-warning-nothing-changed = Warning: the command at { $clock } changed nothing, because the object was already in that state.
+experiment-warning-no-effect = Warning: the failure at { $clock } had no effect, so it tested nothing.
+experiment-warning-still-waiting = Warning: the run ended while Kubernetes was still waiting to react to the entry at { $clock }. Increase `duration` to see the result.
+experiment-warning-after-failed-command = Warning: the check at { $clock } follows a command that failed.
+experiment-warning-unknown-namespace = Warning: the check at { $clock } names the namespace { $name }, which does not exist.
+experiment-warning-late-quota = Warning: ResourceQuota { $name } is listed after Pods that it would have refused. A quota does not remove existing Pods, so list it first to apply it to them.
+experiment-warning-outdated-call = Warning: { $detail } of { $name } changed at { $clock }, but its placeholder still calls the original address. The effect of the change was not measured.
+experiment-warning-unanswered-call = Warning: the call from { $name } to { $detail } failed from the start, so it is left out of the requests.
 experiment-strict-failed = The run failed, because --strict treats warnings as failures.
 experiment-why-never-ready = a workload has had no ready Pod since the start.
 experiment-why-never-complete = a workload has lacked some of its Pods since the start.
@@ -1991,9 +2030,9 @@ experiment-why-still-runs = a command of this entry never ended.
 experiment-column-total = total
 experiment-no-output = It prints nothing.
 lane-refused = refused a Pod
-lab-take-back = To take the failure back:
+lab-take-back = To undo the failure:
 end-claim = { $name } is { $status }
-lab-others-recovered = What was broken before was well again { $time } later.
+lab-others-recovered = What was broken before recovered { $time } later.
 lab-others-last = What was broken before does not recover by itself.
 brief-bystander = during other trouble
 experiment-ran-until = It runs until { $clock }.
@@ -2022,9 +2061,9 @@ experiment-why-no-answers = no request got a good answer.
 experiment-why-no-data = no Pod has a claim or is a database. Look for a file with `run` instead.
 experiment-of-whole = The whole run: { $verdict }
 variants-title = Variants
-variants-as-it-is = as it is
+variants-as-it-is = baseline
 variants-cost = { $cost ->
-    [lost] requests lost
+    [lost] failed requests
     [latency] latency (p99)
     [no-pod] no ready Pod for
     [no-changes] no writes for
@@ -2039,11 +2078,18 @@ variants-missed = missed
 variants-partly-met = met in { $met } of { $count }
 variants-expectations = expectations met
 variants-score = { $met } of { $count }
-variants-legend = Each column was played three times for { $time }, a few seconds apart. Only the first run of the file as it is decides the exit code.
-variants-to-keep = To keep one of podlab's proposals, put its lines under `spec.variants`:
-variants-none = podlab has no protection to propose for this timeline.
+variants-legend = Each column shows three runs of { $time }. The baseline sets the exit code.
+variants-to-keep = To keep a suggestion, paste its lines under `spec.variants`:
+variants-none = podlab has no fix to suggest for this scenario.
+variants-also-tried = These did not help: { $names }.
+variants-nothing-helped = No suggestion helped. podlab tried: { $names }.
+variants-same = No variant differs from the baseline by more than chance.
+variants-health = state at the end
+variants-healthy = healthy
+variants-unhealthy = unhealthy
 report-assumed = What podlab has assumed
 report-again = How to run it again
+report-source = The scenario, without the values of Secrets
 report-origin = podlab { $version } has simulated this cluster. With the same files, this command gives the same result:
 report-written = The report is in { $file }.
 report-error = The run ended with an error.
@@ -2053,8 +2099,7 @@ lanes-unchanged = Nothing in the cluster has changed.
 lanes-last-run = the last run
 lanes-this-run = this run
 lanes-keys = Click a moment to see the cluster as it was then, or choose one with `? left` and enter. `? down` leads on to the requests of each client.
-experiment-in-all = In all, visitors lost { $lost } of { $sent } requests.
-experiment-has-variants = The variants of this file are compared only by `podlab run`.
+experiment-in-all = In total, { $lost } of { $sent } requests failed.
 draft-is-lesson = With steps, the file is a lesson. Save it, and open it with `podlab play`.
 draft-line = Line { $line }: `{ $text }`
 draft-kept = Your text is kept. `? e` opens it there, and it runs when you save it and leave the editor.
@@ -2080,8 +2125,7 @@ draft-none-earlier = No earlier version of this experiment was edited in podlab.
 report-origin-app = podlab { $version } has simulated this cluster in its app. The app also saves the experiment as a file, which `podlab run FILE` runs.
 draft-saved-with-mistake = Saved { $files } to { $folder }. It still has its mistake.
 draft-saved-without-commands = Saved { $files } to { $folder }. The commands that you have typed are not in it.
-experiment-has-suggestions = To try podlab's protections, save the file and run `podlab run FILE --suggest` on your computer.
-experiment-is-one-run = One run can be lucky. With an `expect`, `podlab test FILE --seeds 5` checks other instants too.
+experiment-is-one-run = This is a single run. The number of failed requests varies slightly with the timing of a failure.
 draft-editor-is-open = The editor is still open. In it, ctrl-s keeps your text, and ctrl-x closes it and runs the experiment.
 experiment-nothing = Nothing happens in this experiment. Give it failures, as in `timeline: [{"{"}at: 10s, break: pending{"}"}]`.
 experiment-help = What would have helped:

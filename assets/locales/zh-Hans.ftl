@@ -1535,14 +1535,20 @@ lab-now = 现在
 lab-preparing = podlab 正在准备这个故障。
 lab-refused = 无法制造这个故障：{ $error }
 lab-lost = 访客的 { $sent } 个请求中有 { $lost } 个失败。
+lab-lost-own = 它造成了 { $lost } 个请求失败。
 lab-lost-so-far = 到目前为止，访客的 { $sent } 个请求中有 { $lost } 个失败。
 lab-lost-by-client = 各地址的失败数：{ $clients }。
 lab-lost-of-client = `{ $name }` { $sent } 个中有 { $lost } 个
 lab-lost-none = 访客的 { $sent } 个请求都没有因此丢失。
+lab-lost-none-itself = 故障本身没有造成任何请求失败。
+lab-lost-in-setup = 准备故障的滚动更新期间，有 { $lost } 个请求失败。
+lab-lost-in-repair = 修复故障的滚动更新期间，有 { $lost } 个请求失败。
+lab-sentence = { $text }。
 lab-stopped = 容器花了 { $time }才停止。
 lab-data-may-have-copies = { $name } 有一个 Pod 的数据丢失了。其他副本可能还有这些数据，但 podlab 无法判断。
 lab-recovered = 花了 { $time }才恢复。
 lab-unharmed = 没有测到损害。
+lab-withstood = 应用承受住了这个故障。
 lab-lasts = 这不会自行恢复。
 lab-open = 过了 { $time }仍未恢复。
 lab-stand-in = { $images } 由替身运行。结果和建议的前提是它启动需要 { $time }，并在收到 SIGTERM 时正常结束。
@@ -1555,14 +1561,30 @@ lab-no-symptom = 症状没有出现：{ $symptom ->
     [crash] 没有容器崩溃。
     [out-of-memory] 没有容器耗尽内存。
     [probe-failure] 没有探针让容器停止。
+    [stop] 没有 Pod 被停止。
+    [not-ready] 没有 Pod 的就绪探针失败。
+    [start-error] 没有容器无法启动。
+    [rollout] 没有开始任何滚动更新。
+    [eviction] 没有 Pod 被驱逐。
+    [outage] 每个 Service 都持续响应。
+    [slow] 没有请求变慢。
+    [no-metrics] 没有自动扩缩器缺少指标。
+    [volume-full] 卷没有被填满。hostPath 或 local 卷不会限制 PVC 的大小。
+    [volume-removed] 没有卷被移除。
+    [node-out] 没有节点停摆。
+    [no-leader] 每个组件都保有领导者。
+    [no-writes] API server 持续接受写入。
+    [injected] 它的命令没有完成。
     *[sigkill] 没有容器需要用 SIGKILL 终止。
     }
+lab-no-new-symptom = 除了之前已经故障的部分，这个故障没有其他影响。
 lab-cure = 修复的方法：
 lab-lesson = 课程：podlab play { $name }
 lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同样的故障，搭配
-lab-unchanged = 不做任何变更
+lab-unchanged = 基准
+lab-no-edit = 不做任何变更
 lab-no-further-change = 不再做其他修改
 lab-range = { $least } 到 { $most }
 lab-no-difference = 没有差别
@@ -1589,7 +1611,6 @@ lab-note-after-cure = （修复后 { $time }恢复）
 lab-empty-node = { $node } 上没有应用程序的 Pod。
 lab-own-value = 条形是建议值的结果。下一次运行会测量你的值。
 lab-note-other-instants = 在其他时刻
-lab-by-one-workload = { $measure }（只算 { $name }）
 lab-note-cached = 不必拉取镜像时
 lab-note-impossible = 在这里行不通：{ $error }
 lab-end-harmless = 没有测到任何损害，所以没有什么可以比较。
@@ -1597,8 +1618,8 @@ lab-end-prevents = 采用“{ $title }”后，没有测到任何损害。
 lab-end-helps-most = 采用“{ $title }”时损害最小，但仍然存在。
 lab-end-only-cures = 其中只有事后修复有帮助：{ $title }。
 lab-end-loses-data = 要保住数据，数据库的数据目录必须位于已挂载的卷上，而且下一个 Pod 即使在别的节点也拿得到它。
-lab-end-alone = { $first }这只针对 { $name }；指定其他工作负载即可比较它的防护措施。
-lab-end-neighbours = { $first }这只针对 { $name }。这个故障也让 { $others } 停摆，上面各行不含那部分的代价。
+lab-end-alone = { $first }这些做法只变更 { $name }。
+lab-end-neighbours = { $first }这些做法只变更 { $name }，而这个故障也让 { $others } 停摆。
 lab-end-shields = 使用 { $title } 时没有丢失请求，但故障仍需要修复。
 lab-end-ends = 使用 { $title } 时故障不需要修复，但丢失的请求没有变少。
 lab-end-may-help = 采用“{ $title }”时没有丢失请求，但不采用时丢失的也很少，所以这可能只是巧合。
@@ -1722,6 +1743,8 @@ experiment-why-no-stop = 该工作负载没有任何容器被停止。
 experiment-why-no-check = 这个故障没有用来检查结果的命令。
 experiment-why-lasts = 故障仍在持续，所以代价没有终点。`for` 可以修复它。
 experiment-why-hidden = 同一时间有其他问题造成同样的损害。请先修复它，或把这一项排在更晚的时间。
+experiment-why-outdated-model = 这个条目变更了地址或 Ingress，但模拟的请求仍照旧使用它。请用 `load` 发送请求，或在 `workloads` 下写明 `calls`。
+experiment-why-no-effect = 这个故障在这里没有产生效果。请改选其他目标或故障。
 experiment-not-measured = 未测量
 experiment-impossible = 无法发生
 experiment-unfinished = 尚未恢复
@@ -1762,6 +1785,7 @@ lane-endpoints = 端点数
 lane-replicas = 就绪/所需
 lane-no-endpoints = 0
 lane-misrouted = 不通
+lane-silent = 没有响应
 lane-full = 已满
 lane-no-leader = 没有 leader
 lane-no-writes = 无法写入
@@ -1778,6 +1802,7 @@ lane-key-stopping = 停止中
 lane-key-waiting = 等待中
 lane-key-some-lost = 部分丢失
 lane-key-failed = 故障
+lane-key-fold = 没有变化的时段，已缩短
 harm-data-lost = { $name } 的数据丢失了。
 harm-volume-full = PVC { $name } 满了 { $time }。
 harm-no-changes = kubectl 有 { $time }无法做任何变更。
@@ -1815,6 +1840,8 @@ brief-exit = { $time }后结束，退出码 { $code }
 brief-exit-at-once = 立刻结束，退出码 { $code }
 brief-data-kept = 数据保留
 brief-nothing-matched = 没有任何变更
+brief-not-replaced = 没有替代的 Pod
+brief-no-effect = 没有效果
 end-one = 结束时，{ $last }。
 end-several = 结束时，{ $first }，{ $last }。
 end-separator = ，
@@ -1837,6 +1864,8 @@ experiment-whole-run = 整个过程
 experiment-column-result = 结果
 experiment-column-lost = 丢失
 experiment-unexplained = 不属于任何条目
+experiment-setup = 准备时的滚动更新
+experiment-repair = 修复时的滚动更新
 experiment-total = { $time }内共 { $sent } 个请求
 experiment-unknown-losses = ? 表示丢失的请求没有测量，或算在其他条目上。
 experiment-exit-code = 它失败了，退出码是 { $code }。
@@ -1845,6 +1874,13 @@ experiment-why-nothing-matched = 它的命令没有造成任何变更。请检�
 experiment-why-blocked = 它的滚动更新或 drain 没有完成。如果这正是目的，请对滚动更新加上 `recovered: false`，或对 drain 加上 `checkFailed: true`。
 experiment-warning-stuck-rollout = 警告：{ $clock } 开始的滚动更新一直没有完成。如果这是预期的结果，请加上 `recovered: false`。
 experiment-warning-nothing-changed = 警告：{ $clock } 的命令没有改变任何东西，因为对象已经是该状态。
+experiment-warning-no-effect = 警告：{ $clock } 的故障没有产生效果，所以没有测到任何东西。
+experiment-warning-still-waiting = 警告：运行结束时，Kubernetes 还在等待，尚未处理 { $clock } 的条目。请加长 `duration` 以查看结果。
+experiment-warning-after-failed-command = 警告：{ $clock } 的检查之前有命令失败了。
+experiment-warning-unknown-namespace = 警告：{ $clock } 的检查指定了不存在的命名空间 { $name }。
+experiment-warning-late-quota = 警告：ResourceQuota { $name } 排在它原本会拒绝的 Pod 之后。配额不会移除已有的 Pod，若要应用到它们，请把配额排在最前面。
+experiment-warning-outdated-call = 警告：{ $name } 的 { $detail } 在 { $clock } 变更了，但它的替身仍调用原来的地址，所以没有测到这项变更的影响。
+experiment-warning-unanswered-call = 警告：{ $name } 对 { $detail } 的调用从一开始就失败，所以请求中不包含这个调用。
 experiment-strict-failed = 运行失败，因为 --strict 把警告视为失败。
 experiment-why-never-ready = 有工作负载从一开始就没有就绪的 Pod。
 experiment-why-never-complete = 有工作负载从一开始就缺少部分 Pod。
@@ -1880,7 +1916,7 @@ experiment-why-no-answers = 没有任何请求得到正常响应。
 experiment-why-no-data = 没有 Pod 使用 PVC 或是数据库。请改用 `run` 寻找文件。
 experiment-of-whole = 整个过程：{ $verdict }
 variants-title = 变体
-variants-as-it-is = 原样
+variants-as-it-is = 基准
 variants-cost = { $cost ->
     [lost] 丢失的请求
     [latency] 延迟（p99）
@@ -1899,9 +1935,16 @@ variants-expectations = 符合的预期
 variants-score = { $met }/{ $count }
 variants-legend = 每一栏都执行了三次，每次 { $time }，彼此相隔几秒。只有原文件的第一次执行决定结束代码。
 variants-to-keep = 要保留 podlab 的某项建议，请把它那几行放到 `spec.variants` 之下：
-variants-none = 对这条时间轴，podlab 没有可建议的防护措施。
+variants-none = 对这个场景，podlab 没有可建议的修正。
+variants-also-tried = 这些做法没有帮助：{ $names }。
+variants-nothing-helped = 没有任何建议有帮助。podlab 试过：{ $names }。
+variants-same = 各变体与基准的差异都在偶然的范围内。
+variants-health = 结束时的状态
+variants-healthy = 正常
+variants-unhealthy = 异常
 report-assumed = podlab 的假设
 report-again = 如何再次执行
+report-source = 场景内容（不含 Secret 的值）
 report-origin = 这个集群由 podlab { $version } 模拟。使用相同的文件，这个命令会得到相同的结果：
 report-written = 报告已写入 { $file }。
 report-error = 运行因错误而结束。
@@ -1912,7 +1955,6 @@ lanes-last-run = 上一次
 lanes-this-run = 这一次
 lanes-keys = 点一下某个时刻，可以看到集群当时的样子，也可以用 `? left` 和 enter 选择。`? down` 会接着显示每个客户端的请求。
 experiment-in-all = 访客的 { $sent } 个请求中，总共丢失 { $lost } 个。
-experiment-has-variants = 只有 `podlab run` 会比较这个文件的变体。
 draft-is-lesson = 有了 steps，这个文件就是一堂课。请保存后用 `podlab play` 开启。
 draft-line = 第 { $line } 行：`{ $text }`
 draft-kept = 你的文字还在。`? e` 会在该处开启它，保存并离开编辑器后就会执行。
@@ -1938,8 +1980,7 @@ draft-none-earlier = 这个实验没有在 podlab 中编辑过的旧版本。
 report-origin-app = 这个集群由 podlab { $version } 在应用程序中模拟。应用程序也能导出这个实验，再用 `podlab run FILE` 执行。
 draft-saved-with-mistake = 已将 { $files } 存到 { $folder }。其中的错误还在。
 draft-saved-without-commands = 已将 { $files } 存到 { $folder }。其中不含你输入过的命令。
-experiment-has-suggestions = 想试试 podlab 的防护措施，请先存下实验，再到你的电脑上执行 `podlab run FILE --suggest`。
-experiment-is-one-run = 只跑一次可能是运气好。加上 `expect` 之后，`podlab test FILE --seeds 5` 也会检查其他时刻。
+experiment-is-one-run = 这只是一次运行的结果。失败的请求数会随故障发生的时刻略有不同。
 draft-editor-is-open = 编辑器还没关闭。在编辑器里按 ctrl-s 保留文字，再按 ctrl-x 关闭并执行实验。
 experiment-nothing = 这个实验里什么都不会发生。请添加故障，例如 `timeline: [{"{"}at: 10s, break: pending{"}"}]`。
 experiment-help = 哪些做法有帮助：

@@ -1535,14 +1535,20 @@ lab-now = 現在
 lab-preparing = podlab 正在準備這個故障。
 lab-refused = 無法製造這個故障：{ $error }
 lab-lost = 訪客的 { $sent } 個請求中有 { $lost } 個失敗。
+lab-lost-own = 它造成了 { $lost } 個請求失敗。
 lab-lost-so-far = 到目前為止，訪客的 { $sent } 個請求中有 { $lost } 個失敗。
 lab-lost-by-client = 各位址的失敗數：{ $clients }。
 lab-lost-of-client = `{ $name }` { $sent } 個中有 { $lost } 個
 lab-lost-none = 訪客的 { $sent } 個請求都沒有因此遺失。
+lab-lost-none-itself = 故障本身沒有造成任何請求失敗。
+lab-lost-in-setup = 準備故障的滾動更新期間，有 { $lost } 個請求失敗。
+lab-lost-in-repair = 修復故障的滾動更新期間，有 { $lost } 個請求失敗。
+lab-sentence = { $text }。
 lab-stopped = 容器花了 { $time }才停止。
 lab-data-may-have-copies = { $name } 有一個 Pod 的資料遺失了。其他副本可能還有這些資料，但 podlab 無法判斷。
 lab-recovered = 花了 { $time }才恢復。
 lab-unharmed = 沒有測到損害。
+lab-withstood = 應用程式承受住了這個故障。
 lab-lasts = 這不會自行恢復。
 lab-open = 過了 { $time }仍未恢復。
 lab-stand-in = { $images } 由替身執行。結果和建議的前提是它啟動需要 { $time }，並在收到 SIGTERM 時正常結束。
@@ -1555,14 +1561,30 @@ lab-no-symptom = 症狀沒有出現：{ $symptom ->
     [crash] 沒有容器當掉。
     [out-of-memory] 沒有容器耗盡記憶體。
     [probe-failure] 沒有探測讓容器停止。
+    [stop] 沒有 Pod 被停止。
+    [not-ready] 沒有 Pod 的就緒探測失敗。
+    [start-error] 沒有容器無法啟動。
+    [rollout] 沒有開始任何滾動更新。
+    [eviction] 沒有 Pod 被驅逐。
+    [outage] 每個 Service 都持續回應。
+    [slow] 沒有請求變慢。
+    [no-metrics] 沒有自動擴縮器缺少指標。
+    [volume-full] 磁碟區沒有被填滿。hostPath 或 local 磁碟區不會限制 PVC 的大小。
+    [volume-removed] 沒有磁碟區被移除。
+    [node-out] 沒有節點停擺。
+    [no-leader] 每個元件都保有領導者。
+    [no-writes] API server 持續接受寫入。
+    [injected] 它的指令沒有完成。
     *[sigkill] 沒有容器需要用 SIGKILL 終止。
     }
+lab-no-new-symptom = 除了先前已經故障的部分，這個故障沒有其他影響。
 lab-cure = 修復的方法：
 lab-lesson = 課程：podlab play { $name }
 lab-seconds = { $seconds } 秒
 lab-minutes = { $minutes } 分 { $seconds } 秒
 lab-same-with = 同樣的故障，搭配
-lab-unchanged = 不做任何變更
+lab-unchanged = 基準
+lab-no-edit = 不做任何變更
 lab-no-further-change = 不再做其他變更
 lab-range = { $least } 到 { $most }
 lab-no-difference = 沒有差別
@@ -1589,7 +1611,6 @@ lab-note-after-cure = （修復後 { $time }恢復）
 lab-empty-node = { $node } 上沒有應用程式的 Pod。
 lab-own-value = 長條是建議值的結果。下一次執行會量測你的值。
 lab-note-other-instants = 在其他時間點
-lab-by-one-workload = { $measure }（只算 { $name }）
 lab-note-cached = 不必拉取映像檔時
 lab-note-impossible = 在這裡行不通：{ $error }
 lab-end-harmless = 沒有量到任何損害，所以沒有什麼可以比較。
@@ -1597,8 +1618,8 @@ lab-end-prevents = 採用「{ $title }」後，沒有量到任何損害。
 lab-end-helps-most = 採用「{ $title }」時損害最小，但仍然存在。
 lab-end-only-cures = 其中只有事後修復有幫助：{ $title }。
 lab-end-loses-data = 要保住資料，資料庫的資料目錄必須位於已掛載的磁碟區上，而且下一個 Pod 即使在別的節點也拿得到它。
-lab-end-alone = { $first }這只針對 { $name }；指定其他工作負載即可比較它的防護措施。
-lab-end-neighbours = { $first }這只針對 { $name }。這個故障也讓 { $others } 停擺，上面各列不含那部分的代價。
+lab-end-alone = { $first }這些做法只變更 { $name }。
+lab-end-neighbours = { $first }這些做法只變更 { $name }，而這個故障也讓 { $others } 停擺。
 lab-end-shields = 使用 { $title } 時沒有遺失請求，但故障仍需要修復。
 lab-end-ends = 使用 { $title } 時故障不需要修復，但遺失的請求沒有變少。
 lab-end-may-help = 採用「{ $title }」時沒有遺失請求，但不採用時遺失的也很少，所以這可能只是巧合。
@@ -1722,6 +1743,8 @@ experiment-why-no-stop = 該工作負載沒有任何容器被停止。
 experiment-why-no-check = 這個故障沒有用來檢查結果的指令。
 experiment-why-lasts = 故障仍在持續，所以代價沒有終點。`for` 可以修復它。
 experiment-why-hidden = 同一時間有其他問題造成同樣的損害。請先修復它，或把這一項排在更晚的時間。
+experiment-why-outdated-model = 這個項目變更了位址或 Ingress，但模擬的請求仍照舊使用它。請用 `load` 送出請求，或在 `workloads` 下寫明 `calls`。
+experiment-why-no-effect = 這個故障在這裡沒有產生效果。請改選其他目標或故障。
 experiment-not-measured = 未量測
 experiment-impossible = 無法發生
 experiment-unfinished = 尚未恢復
@@ -1762,6 +1785,7 @@ lane-endpoints = 端點數
 lane-replicas = 就緒/所需
 lane-no-endpoints = 0
 lane-misrouted = 不通
+lane-silent = 沒有回應
 lane-full = 已滿
 lane-no-leader = 沒有 leader
 lane-no-writes = 無法寫入
@@ -1778,6 +1802,7 @@ lane-key-stopping = 停止中
 lane-key-waiting = 等待中
 lane-key-some-lost = 部分遺失
 lane-key-failed = 故障
+lane-key-fold = 沒有變化的時段，已縮短
 harm-data-lost = { $name } 的資料遺失了。
 harm-volume-full = PVC { $name } 滿了 { $time }。
 harm-no-changes = kubectl 有 { $time }無法做任何變更。
@@ -1815,6 +1840,8 @@ brief-exit = { $time }後結束，結束碼 { $code }
 brief-exit-at-once = 立刻結束，結束碼 { $code }
 brief-data-kept = 資料保留
 brief-nothing-matched = 沒有任何變更
+brief-not-replaced = 沒有替代的 Pod
+brief-no-effect = 沒有效果
 end-one = 結束時，{ $last }。
 end-several = 結束時，{ $first }，{ $last }。
 end-separator = ，
@@ -1837,6 +1864,8 @@ experiment-whole-run = 整個過程
 experiment-column-result = 結果
 experiment-column-lost = 遺失
 experiment-unexplained = 不屬於任何項目
+experiment-setup = 準備時的滾動更新
+experiment-repair = 修復時的滾動更新
 experiment-total = { $time }內共 { $sent } 個請求
 experiment-unknown-losses = ? 表示遺失的請求沒有測量，或算在其他項目上。
 experiment-exit-code = 它失敗了，結束碼是 { $code }。
@@ -1845,6 +1874,13 @@ experiment-why-nothing-matched = 它的指令沒有造成任何變更。請檢�
 experiment-why-blocked = 它的滾動更新或 drain 沒有完成。如果這正是目的，請對滾動更新加上 `recovered: false`，或對 drain 加上 `checkFailed: true`。
 experiment-warning-stuck-rollout = 警告：{ $clock } 開始的滾動更新一直沒有完成。如果這是預期的結果，請加上 `recovered: false`。
 experiment-warning-nothing-changed = 警告：{ $clock } 的指令沒有改變任何東西，因為物件已經是該狀態。
+experiment-warning-no-effect = 警告：{ $clock } 的故障沒有產生效果，所以沒有測到任何東西。
+experiment-warning-still-waiting = 警告：執行結束時，Kubernetes 還在等待，尚未處理 { $clock } 的項目。請加長 `duration` 以查看結果。
+experiment-warning-after-failed-command = 警告：{ $clock } 的檢查之前有指令失敗了。
+experiment-warning-unknown-namespace = 警告：{ $clock } 的檢查指定了不存在的命名空間 { $name }。
+experiment-warning-late-quota = 警告：ResourceQuota { $name } 排在它原本會拒絕的 Pod 之後。配額不會移除既有的 Pod，若要套用到它們，請把配額排在最前面。
+experiment-warning-outdated-call = 警告：{ $name } 的 { $detail } 在 { $clock } 變更了，但它的替身仍呼叫原本的位址，所以沒有量測到這項變更的影響。
+experiment-warning-unanswered-call = 警告：{ $name } 對 { $detail } 的呼叫從一開始就失敗，所以請求中不包含這個呼叫。
 experiment-strict-failed = 執行失敗，因為 --strict 把警告視為失敗。
 experiment-why-never-ready = 有工作負載從一開始就沒有就緒的 Pod。
 experiment-why-never-complete = 有工作負載從一開始就缺少部分 Pod。
@@ -1880,7 +1916,7 @@ experiment-why-no-answers = 沒有任何請求得到正常回應。
 experiment-why-no-data = 沒有 Pod 使用 PVC 或是資料庫。請改用 `run` 尋找檔案。
 experiment-of-whole = 整個過程：{ $verdict }
 variants-title = 變體
-variants-as-it-is = 原樣
+variants-as-it-is = 基準
 variants-cost = { $cost ->
     [lost] 遺失的請求
     [latency] 延遲（p99）
@@ -1899,9 +1935,16 @@ variants-expectations = 符合的預期
 variants-score = { $met }/{ $count }
 variants-legend = 每一欄都執行了三次，每次 { $time }，彼此相隔幾秒。只有原檔案的第一次執行決定結束代碼。
 variants-to-keep = 要保留 podlab 的某項建議，請把它那幾行放到 `spec.variants` 之下：
-variants-none = 對這條時間軸，podlab 沒有可建議的防護措施。
+variants-none = 對這個情境，podlab 沒有可建議的修正。
+variants-also-tried = 這些做法沒有幫助：{ $names }。
+variants-nothing-helped = 沒有任何建議有幫助。podlab 試過：{ $names }。
+variants-same = 各變體與基準的差異都在偶然的範圍內。
+variants-health = 結束時的狀態
+variants-healthy = 正常
+variants-unhealthy = 異常
 report-assumed = podlab 的假設
 report-again = 如何再次執行
+report-source = 情境內容（不含 Secret 的值）
 report-origin = 這個叢集由 podlab { $version } 模擬。使用相同的檔案，這個指令會得到相同的結果：
 report-written = 報告已寫入 { $file }。
 report-error = 執行因錯誤而結束。
@@ -1912,7 +1955,6 @@ lanes-last-run = 上一次
 lanes-this-run = 這一次
 lanes-keys = 點一下某個時刻，可以看到叢集當時的樣子，也可以用 `? left` 和 enter 選擇。`? down` 會接著顯示每個用戶端的請求。
 experiment-in-all = 訪客的 { $sent } 個請求中，總共遺失 { $lost } 個。
-experiment-has-variants = 只有 `podlab run` 會比較這個檔案的變體。
 draft-is-lesson = 有了 steps，這個檔案就是一堂課。請儲存後用 `podlab play` 開啟。
 draft-line = 第 { $line } 行：`{ $text }`
 draft-kept = 你的文字還在。`? e` 會在該處開啟它，儲存並離開編輯器後就會執行。
@@ -1938,8 +1980,7 @@ draft-none-earlier = 這個實驗沒有在 podlab 中編輯過的舊版本。
 report-origin-app = 這個叢集由 podlab { $version } 在應用程式中模擬。應用程式也能匯出這個實驗，再用 `podlab run FILE` 執行。
 draft-saved-with-mistake = 已將 { $files } 存到 { $folder }。其中的錯誤還在。
 draft-saved-without-commands = 已將 { $files } 存到 { $folder }。其中不含你輸入過的指令。
-experiment-has-suggestions = 想試試 podlab 的防護措施，請先存下實驗，再到你的電腦上執行 `podlab run FILE --suggest`。
-experiment-is-one-run = 只跑一次可能是運氣好。加上 `expect` 之後，`podlab test FILE --seeds 5` 也會檢查其他時刻。
+experiment-is-one-run = 這只是一次執行的結果。失敗的請求數會隨故障發生的時刻略有不同。
 draft-editor-is-open = 編輯器還沒關閉。在編輯器裡按 ctrl-s 保留文字，再按 ctrl-x 關閉並執行實驗。
 experiment-nothing = 這個實驗裡什麼都不會發生。請加上故障，例如 `timeline: [{"{"}at: 10s, break: pending{"}"}]`。
 experiment-help = 哪些做法有幫助：

@@ -493,6 +493,7 @@ export type Lanes = {
   ending: Sentence[];
   headline: Sentence[];
   keys: LanePiece[];
+  listing: string[];
   table: ResultTable | null;
 };
 

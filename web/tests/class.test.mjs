@@ -299,7 +299,7 @@ test("300 seats answer a failure in a summary that unfolds, and the projector co
   await teacher.getByText("Sent: A node loses power").click();
   await teacher.getByText("This failure needs a second worker node").waitFor();
   await teacher.getByText("and did harm").click();
-  assert.match(await teacher.locator(".room-answers li").first().innerText(), /<i>No. 149<\/i>\s+requests lost: 149/);
+  assert.match(await teacher.locator(".room-answers li").first().innerText(), /<i>No. 149<\/i>\s+failed requests: 149/);
   await assertAccessible(teacher);
   await picture(teacher, "class-answers");
 

@@ -373,7 +373,7 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await picture("programme");
 
     await page.locator(".lab-row.begun", { hasText: "A Service selects no Pod" }).click();
-    await sees("Visitors lost 201 of 302 requests.");
+    await sees("201 of 302 requests failed.");
     await assertAccessible(page);
     await picture("programme-earlier");
   }));

@@ -379,7 +379,7 @@ dashboard-no-fix-helps = None of the tested fixes helps. The Prevent tab has the
 dashboard-prevent-empty = Break something on the Cluster tab. podlab then repeats that failure on copies of the cluster, each with a different fix, and compares the results here.
 dashboard-prevent-waiting = The fixes are tested when the failure has run its course. Press > to skip ahead.
 dashboard-prevent-after-timeline = The results appear here when the timeline has ended. Press > to skip ahead.
-dashboard-running-variants = Running the variants in the file...
+dashboard-running-variants = Comparing variants and possible fixes...
 
 ## The menu that / opens
 

@@ -337,7 +337,7 @@ dashboard-no-fix-helps = 测试过的解决办法都没有帮助。结果在“�
 dashboard-prevent-empty = 请先到“集群”标签页制造一个故障。podlab 会在集群的多个副本上重现它，每个副本采用不同的解决办法，并在这里比较结果。
 dashboard-prevent-waiting = 故障的过程结束后才会测试解决办法。按 > 快进。
 dashboard-prevent-after-timeline = 时间线结束后，结果会显示在这里。按 > 快进。
-dashboard-running-variants = 正在运行文件中的变体……
+dashboard-running-variants = 正在比较变体与可能的修正……
 
 dashboard-palette = 操作
 dashboard-palette-faults = 其他故障

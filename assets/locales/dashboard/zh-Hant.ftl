@@ -337,7 +337,7 @@ dashboard-no-fix-helps = 測試過的解法都沒有幫助。結果在「預防�
 dashboard-prevent-empty = 請先到「叢集」分頁製造一個故障。podlab 會在叢集的多個副本上重現它，每個副本採用不同的解法，並在這裡比較結果。
 dashboard-prevent-waiting = 故障的過程結束後才會測試解法。按 > 快轉。
 dashboard-prevent-after-timeline = 時間軸結束後，結果會顯示在這裡。按 > 快轉。
-dashboard-running-variants = 正在執行檔案中的變體……
+dashboard-running-variants = 正在比較變體與可能的修正……
 
 dashboard-palette = 操作
 dashboard-palette-faults = 其他故障

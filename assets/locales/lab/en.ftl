@@ -1,5 +1,5 @@
 # The lines of a recording. `Fact` in src/learning/lab/recording/fact.rs lists their values.
-# Most follow the name of their object, which may stand for several, as "3 Pods of web" does.
+# Most follow the name of their object, which may stand for several, as "3 web Pods" does.
 
 lab-s = { $several ->
     [yes] {""}
@@ -45,14 +45,16 @@ lab-was-off = { $node } has no power.
 lab-were-off = These machines have no power: { $nodes }.
 lab-was-cut-off = { $node } is cut off from the network.
 lab-more-workloads = The lines of further workloads, Services and claims are left out ({ $count } of them).
+lab-root-field = The cause is `{ $path }: { $value }` in { $object }.
+lab-request-from-limit = The manifest sets no request, so Kubernetes copies it from the limit: `{ $path }: { $value }` in { $object }.
 
 lab-power-off = lose{ lab-s } power.
 lab-power-on = { lab-has } power again.
 lab-cut-off = { lab-is } cut off from the network.
 lab-reconnected = { lab-is } connected again.
 lab-name-server-stopped = ran a Pod of the cluster's DNS, so name lookups can time out.
-lab-node-not-ready = { lab-is } marked NotReady after { $seconds } s without a heartbeat (`node-monitor-grace-period`).
-lab-node-not-ready-late = { lab-is } marked NotReady, { $age } s after { lab-its } last heartbeat. The wait is { $seconds } s (`node-monitor-grace-period`), but a controller manager that takes over begins it anew.
+lab-node-not-ready = { lab-is } marked NotReady after { $seconds }s without a heartbeat (`node-monitor-grace-period`).
+lab-node-not-ready-late = { lab-is } marked NotReady, { $age }s after { lab-its } last heartbeat. The wait is { $seconds }s (`node-monitor-grace-period`), but a controller manager that takes over begins it anew.
 lab-node-reports-not-ready = report{ lab-s } NotReady.
 lab-node-ready = { lab-is } Ready again.
 lab-node-pressure = report{ lab-s } { $condition }.
@@ -71,7 +73,7 @@ lab-no-metrics = keeps its number of Pods, since its autoscaler gets no metrics 
 lab-stopped-unnoticed = stop{ lab-s }, but Kubernetes does not know that yet.
 lab-runs-cut-off = keep{ lab-s } running, out of reach of the other machines.
 lab-budget-blocks = cannot be evicted, since the disruption budget { $budget } wants every Pod to be ready.
-lab-toleration-over = { lab-has } tolerated that for { $seconds } s, and { lab-is } evicted (`tolerationSeconds`).
+lab-toleration-over = { lab-has } tolerated that for { $seconds }s, and { lab-is } evicted (`tolerationSeconds`).
 lab-stays-terminating = stay{ lab-s } Terminating, since the node cannot confirm the stop. Until then, a StatefulSet creates no other Pod.
 lab-still-runs = still run{ lab-s }, since the kubelet cannot be told.
 lab-taint-evicts = { lab-is } evicted by a taint of the node.
@@ -97,16 +99,17 @@ lab-out-of-memory = { lab-has } a container killed for its use of memory (OOMKil
 lab-restarted = { lab-has } a container restarted by the kubelet.
 lab-crash-back-off = wait{ lab-s } longer before each restart (CrashLoopBackOff).
 lab-data-in-pod = { $has_claim ->
-    [yes] lose{ lab-s } { lab-its } data, since { $folder } is not on the claim.
-    *[other] mount{ lab-s } no claim, and so lose{ lab-s } { lab-its } data.
+    [yes] lose{ lab-s } { lab-its } data, since { $folder } is not on the PVC.
+    *[other] mount{ lab-s } no PVC, and so lose{ lab-s } { lab-its } data.
     }
 lab-empty-dir-gone = { lab-is } removed, with all that was in the emptyDir { $volumes }.
+lab-data-left-on-node = left { lab-its } data on { $node }, because the hostPath { $path } does not follow a Pod to another node.
 
 lab-probe-failed = { lab-has } failed the { $probe } probe too often, so the kubelet stops the container (`failureThreshold`).
 lab-pre-stop = run{ lab-s } the preStop hook before any signal is sent.
 lab-hook-failed = fail{ lab-s } the preStop hook (FailedPreStopHook), and the kubelet goes on without it.
 lab-hook-lacks-shell = { lab-has } no shell and no `sleep` in the image. A hook with the action `sleep` needs neither.
-lab-hook-cut-short = { lab-has } used up the grace period of { $seconds } s in the hook, and the kubelet stops waiting for it.
+lab-hook-cut-short = { lab-has } used up the grace period of { $seconds }s in the hook, and the kubelet stops waiting for it.
 lab-signalled = get{ lab-s } { lab-stop-signal }{ lab-in }.
 lab-exited-at-once = { $container ->
     [Only] get{ lab-s } { lab-stop-signal }, and exit{ lab-s } at once with code { $code }.
@@ -115,7 +118,7 @@ lab-exited-at-once = { $container ->
 lab-signal-lost = ignore{ lab-s } { lab-stop-signal }{ lab-in }: `{ $command }` is PID 1 and has no handler for it.
 lab-signal-ignored = get{ lab-s } { lab-stop-signal }{ lab-in }, but { lab-has } asked to ignore it.
 lab-signal-waits = get{ lab-s } { lab-stop-signal }{ lab-in }. The shell handles it once `{ $command }` has ended.
-lab-killed = get{ lab-s } SIGKILL{ lab-in } when the grace period of { $seconds } s is over (`terminationGracePeriodSeconds`). The exit code is { $code }.
+lab-killed = get{ lab-s } SIGKILL{ lab-in } when the grace period of { $seconds }s is over (`terminationGracePeriodSeconds`). The exit code is { $code }.
 lab-exited = exit{ lab-s } with code { $code }{ lab-in }.
 lab-left-first = had lost { $first } before, so { $container } could not use it to finish its work. As a sidecar (an init container with `restartPolicy: Always`), { $first } would be stopped last.
 lab-logged = log{ lab-s } `{ $line }`.
@@ -137,25 +140,27 @@ lab-claim-has-room = has room again.
 lab-claim-protected = stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
 lab-volume-deleted = has its old volume deleted, with all the data (`persistentVolumeReclaimPolicy: Delete`).
 lab-volume-retained = leaves a Released volume, which keeps its data (`persistentVolumeReclaimPolicy: Retain`).
-lab-requests-fail = { $how ->
-    [refused] begin to be refused.
-    [reset] are cut off before their answer.
-    [timeout] begin to time out.
-    [name] begin to fail, since the name cannot be looked up.
-    [error] begin to get error pages.
-    *[other] begin to fail.
-    }
-lab-address-was-cached = come from a client that remembers an address for { $seconds } s. One that does not would have failed sooner.
+lab-requests-fail = start failing ({ $how ->
+    [refused] connection refused
+    [reset] connection reset
+    [timeout] timeout
+    [name] DNS lookup failed
+    [error] error responses
+    *[other] no valid answer
+    }).
+lab-address-was-cached = come from a client that remembers an address for { $seconds }s. One that does not would have failed sooner.
 lab-served-again = { $is_after_timeout ->
-    [yes] are all served again, now that the last of the earlier ones has timed out.
-    *[other] are all served again.
+    [yes] succeed again, after the last of the earlier ones has timed out.
+    *[other] succeed again.
     }
 
-lab-misrouted = has ready Pods, but its new ports do not lead to them (`targetPort`).
+lab-misrouted = has ready Pods, but forwards to a port that they do not listen on (`targetPort`).
+lab-silent = has ready Pods, but they do not accept connections.
+lab-answers-again = accepts connections again.
 lab-keeps-claim = stay{ lab-s } Terminating, since the node cannot confirm the stop, and so hold{ lab-s } on to { lab-its } claim.
 lab-placed-in-vain = { lab-is } placed on { $node }, which has no power, and cannot start there.
-lab-killed-late = had a little longer, since the kubelet leaves at least 2 s between the signal and SIGKILL.
-lab-marker-lost = had a test record of podlab's, which is gone when the database answers again.
+lab-killed-late = had a little longer, since the kubelet leaves at least 2s between the signal and SIGKILL.
+lab-marker-lost = lost the test record that podlab had stored in the database.
 lab-marker-kept = still { lab-has } the test record that podlab stored before.
 lab-requests-slow = take { $millis } ms, where they took { $usual } ms before.
 lab-fast-again = are fast again.
@@ -174,12 +179,12 @@ lab-no-scheduler = has no leader, so a new Pod would stay Pending.
 lab-no-manager = has no leader, so a lost Pod would not be replaced.
 lab-takes-lease = on { $node } takes over the lease (`leader-elect-lease-duration`).
 
-lab-waits-for-heartbeat = The node controller waits { $seconds } s for a sign of life from { $node } (`node-monitor-grace-period`).
-lab-waits-for-node = Kubernetes waits { $seconds } s for { $node } to return (`tolerationSeconds`).
-lab-waits-for-exit = The kubelet waits up to { $seconds } s for { $name } to exit (`terminationGracePeriodSeconds`).
+lab-waits-for-heartbeat = The node controller waits { $seconds }s for a sign of life from { $node } (`node-monitor-grace-period`).
+lab-waits-for-node = Kubernetes waits { $seconds }s for { $node } to return (`tolerationSeconds`).
+lab-waits-for-exit = The kubelet waits up to { $seconds }s for { $name } to exit (`terminationGracePeriodSeconds`).
 lab-waits-for-disk = The disk is still attached to another node. Kubernetes waits six minutes before it detaches a disk by force.
 lab-waits-for-lease = Another master waits for the old leader's lease to run out (`leader-elect-lease-duration`).
 lab-waits-for-commands = The commands of the failure still run.
 lab-waits-for-repair = podlab waits for the repair.
 lab-waits-for-recovery = podlab watches whether this recovers by itself.
-lab-waits-for-more = The failure does no harm of its own at the moment. podlab watches whether that stays so.
+lab-waits-for-more = The failure has no impact at the moment. podlab watches whether that changes.

@@ -21,6 +21,8 @@ lab-was-off = { $node } 没有电。
 lab-were-off = 这些机器没有电：{ $nodes }。
 lab-was-cut-off = { $node } 的网络已中断。
 lab-more-workloads = 另有 { $count } 个工作负载、Service 和 PVC 的记录被省略。
+lab-root-field = 原因是 { $object } 中的 `{ $path }: { $value }`。
+lab-request-from-limit = manifest 没有设置 request，所以 Kubernetes 从 limit 复制了它：{ $object } 中的 `{ $path }: { $value }`。
 
 lab-power-off = 断电了。
 lab-power-on = 恢复供电。
@@ -77,6 +79,7 @@ lab-data-in-pod = { $has_claim ->
     *[other] 没有挂载 PVC，所以数据会跟着消失。
     }
 lab-empty-dir-gone = 被移除，emptyDir { $volumes } 的内容也一并消失。
+lab-data-left-on-node = 的数据留在 { $node } 上，因为 hostPath { $path } 不会跟随 Pod 迁移到另一个节点。
 
 lab-probe-failed = 的 { $probe } 探针失败太多次，所以 kubelet 停止容器（`failureThreshold`）。
 lab-pre-stop = 在收到任何信号之前先执行 preStop hook。
@@ -122,6 +125,8 @@ lab-served-again = { $is_after_timeout ->
     }
 
 lab-misrouted = 有就绪的 Pod，但新的 port 设置通不到它们（`targetPort`）。
+lab-silent = 有就绪的 Pod，但它们不接受连接。
+lab-answers-again = 再次接受连接。
 lab-keeps-claim = 因为节点无法确认它已停止而停在 Terminating，所以仍占用著 PVC。
 lab-placed-in-vain = 被排到没有电的 { $node } 上，无法启动。
 lab-killed-late = 多得到一点时间，因为 kubelet 在信号和 SIGKILL 之间至少会留 2 秒。

@@ -21,6 +21,8 @@ lab-was-off = { $node } 沒有電。
 lab-were-off = 這些機器沒有電：{ $nodes }。
 lab-was-cut-off = { $node } 的網路已中斷。
 lab-more-workloads = 另有 { $count } 個工作負載、Service 和 PVC 的記錄被省略。
+lab-root-field = 原因是 { $object } 中的 `{ $path }: { $value }`。
+lab-request-from-limit = manifest 沒有設定 request，所以 Kubernetes 從 limit 複製了它：{ $object } 中的 `{ $path }: { $value }`。
 
 lab-power-off = 斷電了。
 lab-power-on = 恢復供電。
@@ -77,6 +79,7 @@ lab-data-in-pod = { $has_claim ->
     *[other] 沒有掛載 PVC，所以資料會跟著消失。
     }
 lab-empty-dir-gone = 被移除，emptyDir { $volumes } 的內容也一併消失。
+lab-data-left-on-node = 的資料留在 { $node } 上，因為 hostPath { $path } 不會跟著 Pod 移到另一個節點。
 
 lab-probe-failed = 的 { $probe } 探測失敗太多次，所以 kubelet 停止容器（`failureThreshold`）。
 lab-pre-stop = 在收到任何訊號之前先執行 preStop hook。
@@ -122,6 +125,8 @@ lab-served-again = { $is_after_timeout ->
     }
 
 lab-misrouted = 有就緒的 Pod，但新的 port 設定通不到它們（`targetPort`）。
+lab-silent = 有就緒的 Pod，但它們不接受連線。
+lab-answers-again = 再次接受連線。
 lab-keeps-claim = 因為節點無法確認它已停止而停在 Terminating，所以仍佔用著 PVC。
 lab-placed-in-vain = 被排到沒有電的 { $node } 上，無法啟動。
 lab-killed-late = 多得到一點時間，因為 kubelet 在訊號和 SIGKILL 之間至少會留 2 秒。

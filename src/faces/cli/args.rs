@@ -104,12 +104,15 @@ pub struct Run {
     /// Print every Event, also the routine ones and the repeats. JSON always has them all.
     #[arg(long)]
     pub events: bool,
-    /// For an experiment: play its timeline with podlab's protections too, as further variants.
+    /// For an experiment: try fixes for what went wrong, and print those that help as variants.
     #[arg(long, conflicts_with = "until")]
     pub suggest: bool,
     /// For an experiment: exit with 1 if there are warnings, such as a rollout that never finishes.
     #[arg(long)]
     pub strict: bool,
+    /// For an experiment: print every fact and every row, also those that the charts show.
+    #[arg(long)]
+    pub verbose: bool,
     /// For an experiment: also write a report, as one page (FILE.html) or as JUnit (FILE.xml). May be
     /// given twice.
     #[arg(long, value_name = "FILE")]

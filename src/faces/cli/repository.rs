@@ -44,7 +44,7 @@ impl Repository {
         if is_lesson(&bytes) {
             return Err(refusal(
                 path,
-                "this is a lesson; `podlab lint` and `podlab test` check it",
+                "this is a scenario; `podlab lint` and `podlab test` check it",
             ));
         }
         Ok(Self {

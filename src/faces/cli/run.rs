@@ -63,6 +63,12 @@ fn run_scenario(
         )));
     }
 
+    if args.verbose {
+        return Err(Failure::input(
+            "--verbose is for experiments; --events prints more of a lesson",
+        ));
+    }
+
     if args.strict {
         return Err(Failure::input(format!(
             "--strict is for experiments; to check a lesson, run `podlab test --strict {}`",

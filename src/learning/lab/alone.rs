@@ -1,5 +1,5 @@
-//! A node that fails takes other workloads along. To learn what it does to one of them, that is
-//! measured at its own Service, and calls nobody.
+//! A node that fails takes other workloads along. A row of `podlab break --all` is about one of
+//! them, so that is measured at its own Service, and calls nobody.
 
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
@@ -10,7 +10,7 @@ use podlab_scenario::failure::{Site, workload_of};
 use crate::account::{Account, HarmKind, Unmeasured};
 
 pub(crate) struct Alone {
-    pub(crate) workload: ObjectKey,
+    workload: ObjectKey,
     has_service: bool,
     /// The indices of the loads whose requests end at its own Pods.
     clients: SortedSet<usize>,
@@ -35,7 +35,8 @@ impl Alone {
     pub(crate) fn narrow(&self, account: &mut Account) {
         let counts = || self.clients.iter().map(|it| &account.clients[*it]);
         let (sent, lost) = (counts().map(|it| it.sent).sum(), counts().map(|it| it.lost).sum());
-        account.is_focus_unreached = self.has_service && self.clients.is_empty();
+        let is_unreached = self.has_service && self.clients.is_empty();
+        account.unreached = is_unreached.then(|| self.workload.clone());
 
         let outcome = &mut account.outcome;
         outcome.requests_sent = sent;

@@ -17,23 +17,24 @@
 //!    [`Plan`](podlab_scenario::failure::Plan) aims it at the Deployment `web`, and has the script
 //!    `kubectl delete pod web-…`. (A [`Fault`](podlab_cluster::Fault) is a smaller thing, such as a
 //!    node that loses power. A script may cause one, since no kubectl can.)
-//! 2. A [`Rehearsal`] runs the script in a cluster of its own, and its [`Watch`] records that cluster
-//!    from the instant of the deletion: SIGTERM, refused requests, a new Pod that is ready.
+//! 2. A [`Recipe`] makes that a timeline of one entry. Its [`Trial`] plays the timeline in a copy of
+//!    the cluster, and a [`Programme`] records the copy: SIGTERM, refused requests, a new Pod.
 //! 3. The account has its [`Ending`] when all has been well for a while, or when nothing is under way
 //!    that could mend it. Its [`Outcome`] is the cost, such as 31 lost requests.
-//! 4. A [`Comparison`] rehearses the plan again with each protection, such as a preStop sleep. Each
-//!    of its rows is a [`Series`] of three rehearsals, so that luck does not count as help.
+//! 4. A [`Comparison`] runs the plan again with each protection, such as a preStop sleep. Each of its
+//!    rows is a [`Series`] of three trials, so that luck does not count as help.
 //!
 //! # The modules, lowest first
 //! | module | its job |
 //! |---|---|
 //! | [`recording`] | the data: lanes with their spans, and lines |
 //! | `recorder` | only reads a cluster, and writes the recording |
-//! | `account` | divides a recording among the failures, and decides what harm is |
+//! | `account` | divides a recording among the failures by replay, and decides what harm is |
 //! | `verdict` | compares an account with an `expect` |
-//! | `watch` `rehearsal` `comparison` | follow one failure; cause it; repeat it with protections |
-//! | `alone` | measures one workload apart from its neighbours on a node |
-//! | `experiment` | `podlab run`: a [`Programme`] records a whole timeline, and [`variants`] play it again |
+//! | `experiment` `trial` | a [`Programme`] records a timeline; a [`Trial`] plays one in a copy |
+//! | `comparison` | trials side by side: the fixes of one failure, or the [`variants`] of a file |
+//! | `alone` | measures one workload apart from its neighbours on a node, for `--all` |
+//! | `watch` | records one failure in the user's own cluster |
 //! | `follower` | the app: it watches the learner's cluster, where any command may begin a failure |
 //! | `steps` `monitor` [`timers`] | the dashboard: what the user did, one recording of the whole session, and the countdowns |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
@@ -54,10 +55,10 @@ mod monitor;
 pub mod production;
 mod recorder;
 pub mod recording;
-mod rehearsal;
 pub mod saved_steps;
 mod steps;
 pub mod timers;
+mod trial;
 pub mod variant;
 mod verdict;
 mod watch;
@@ -66,13 +67,15 @@ pub use account::{
     Account, ClientCount, Ending, Harm, HarmKind, Measure, Outcome, Unmeasured, Warning,
     whole_seconds,
 };
-pub use comparison::{Alternative, Comparison, Conclusion, Effect, Range, Series};
-pub use experiment::{CommandRun, Item, LiveProgramme, Programme, suggestions, variants};
+pub use comparison::{
+    Alternative, Comparison, Conclusion, Effect, Range, Row, Scale, Series, suggestions, variants,
+};
+pub use experiment::{CommandRun, Item, LiveProgramme, Programme};
 pub use follower::{Difference, Follower, Repairs, RunRow, RunTable, Runs, Trouble};
 pub use monitor::Monitor;
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};
-pub use rehearsal::{LabError, Rehearsal};
 pub use steps::{Step, StepKind};
+pub use trial::{LabError, Recipe, Trial};
 pub use verdict::{Figure, Verdict};
 pub use watch::Watch;

@@ -159,7 +159,7 @@ fn is_small(cluster: &Cluster) -> bool {
     cluster.nodes().len() <= PODS_MAX && cluster.count_of(Kind::Pod) <= PODS_MAX
 }
 
-fn may_act(input: &Input) -> bool {
+pub(crate) fn may_act(input: &Input) -> bool {
     match input {
         Input::Keys { bytes, .. } => bytes.contains(&b'\r'),
         Input::Script(_) | Input::Fault(_) | Input::Kubectl { .. } | Input::AtTerminal { .. } => {

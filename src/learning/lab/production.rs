@@ -1,21 +1,21 @@
 //! What happens to any application in production, tried on each of its workloads.
-//!
-//! A [`Site`] is where a failure can strike: a Pod with its workload, Service, claim and node. A
-//! [`Survey`] lists the sites of a cluster. The *entrances* of an application are the Services that
-//! are reached from outside, such as those behind an Ingress.
 
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
 use podlab_model::{Meta, ObjectKey};
+use podlab_scenario::Scenario;
 use podlab_scenario::assumptions::visitors;
 pub use podlab_scenario::assumptions::visitors::RATE;
-use podlab_scenario::failure::{Failure, Plan, Site, Survey, Target, built_in, is_of_application};
+use podlab_scenario::failure::{Failure, Plan, Survey, Target, built_in, is_of_application};
 
 use crate::account::{Account, HarmKind, Outcome};
 use crate::alone::Alone;
-use crate::recorder::{LASTING_KINDS, Recorder};
-use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
+use crate::comparison::Series;
+use crate::experiment::Programme;
+use crate::recorder::LASTING_KINDS;
+use crate::trial::{LabError, Recipe};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
 pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
@@ -34,23 +34,23 @@ pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
 
 /// The account of each of [`FAILURES`] for one workload. Visitors ask for `path` if it answers them.
 pub fn try_all(
+    scenario: &Arc<Scenario>,
     cluster: &Cluster,
     workload: &ObjectKey,
     path: Option<&str>,
 ) -> [Result<Account, LabError>; 4] {
-    let survey = Survey::around(cluster, workload);
-    let site = survey.first_with_service();
-    let in_application =
-        site.map_or_else(|| cluster.clone(), |it| with_visitors(cluster, it, path));
+    let name = format!("{}/{workload}", workload.namespace);
+    let in_application = with_visitors(cluster, Some(&name), path);
 
     let try_one = |failure: &Failure| {
-        let plan = Arc::new(Plan::choices(failure, cluster, &survey, 1)?.swap_remove(0));
+        let survey = Survey::around(&in_application, workload);
+        let plan = Arc::new(Plan::choices(failure, &in_application, &survey, 1)?.swap_remove(0));
         if failure.target != Target::Node {
-            return first_harmful(&in_application, &plan, None);
+            return first_harmful(scenario, &in_application, plan, None);
         }
         let mut copy = cluster.clone();
         let alone = Alone::arrange(&mut copy, &plan.site, path);
-        first_harmful(&copy, &plan, alone.as_ref())
+        first_harmful(scenario, &copy, plan, alone)
     };
     FAILURES.map(|name| {
         try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))
@@ -59,75 +59,40 @@ pub fn try_all(
 
 /// The first account with damage to the workload or its visitors, or else that of the last instant.
 fn first_harmful(
+    scenario: &Arc<Scenario>,
     cluster: &Cluster,
-    plan: &Arc<Plan>,
-    alone: Option<&Alone>,
+    plan: Arc<Plan>,
+    alone: Option<Alone>,
 ) -> Result<Account, LabError> {
-    let mut rehearsal = Rehearsal::new(cluster, plan).patient();
-    let mut later = INSTANTS[1..].iter();
-    loop {
-        let mut account = rehearsal.finish()?;
-        if let Some(alone) = alone {
-            alone.narrow(&mut account);
-        }
+    let own_account = Arc::new(move |run: &Programme| {
+        let mut account = run.only_account()?.clone();
+        alone.iter().for_each(|alone| alone.narrow(&mut account));
+        Ok::<_, LabError>(account)
+    });
+    let read = Arc::clone(&own_account);
+    let is_harmless = move |run: &Programme| {
+        read(run).is_ok_and(|account| {
+            account
+                .outcome
+                .damage()
+                .all(|harm| harm.object.is_some() && harm.object != account.focus)
+        })
+    };
 
-        let is_harmful =
-            account.outcome.damage().any(|it| it.object.is_none() || it.object == account.focus);
-        match later.next() {
-            Some(delay) if !is_harmful => rehearsal = Rehearsal::after(*delay, cluster, plan),
-            _ => return Ok(account),
-        }
-    }
+    // Harm that comes late shows in the first trial, so the others can be brief.
+    let recipe = Recipe::of_plan(scenario, plan, None);
+    let first = recipe.start(cluster, SimDuration::ZERO)?.finish().programme;
+    let series = Series::in_cluster(recipe.brief(SimDuration::ZERO), cluster);
+    let mut series = series.until(move |run| !is_harmless(run)).after(first);
+    own_account(series.finish_for_last()?)
 }
 
-/// A copy of a cluster. If it has no visitors, it gets some: at the entrances of the application if
-/// their requests reach the site, and else at the outermost Service from which they do.
+/// A copy of a cluster. If it has no visitors, it gets those of an experiment with this target.
 #[must_use]
-pub fn with_visitors(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
-    let service = site.service_key();
-    // Nobody calls a workload without a Service, and what its neighbours lose says nothing about it.
-    let is_never_called = site.focus().is_some() && service.is_none();
-    if !cluster.loads().is_empty() || is_never_called {
-        return cluster.clone();
-    }
-
-    let at_entrances = visited(cluster, &visitors::entrances(cluster), path);
-    let is_unreached = |it| Recorder::new(&at_entrances).unreached(&at_entrances).contains(&it);
-    if !at_entrances.loads().is_empty() && !site.focus().is_some_and(is_unreached) {
-        return at_entrances;
-    }
-    let at_site =
-        visited(cluster, service.map(|it| visitors::front_of(cluster, &it)).as_slice(), path);
-    if at_site.loads().is_empty() { at_entrances } else { at_site }
-}
-
-/// The same for a failure that is aimed at no workload. Without an entrance, it gets the visitors of
-/// an experiment.
-#[must_use]
-pub fn with_all_visitors(cluster: &Cluster, path: Option<&str>) -> Cluster {
-    if !cluster.loads().is_empty() {
-        return cluster.clone();
-    }
-    let mut copy = visited(cluster, &visitors::entrances(cluster), path);
+pub fn with_visitors(cluster: &Cluster, target: Option<&str>, path: Option<&str>) -> Cluster {
+    let mut copy = cluster.clone();
     if copy.loads().is_empty() {
-        visitors::send_to_application(&mut copy, path);
-    }
-    copy
-}
-
-/// The same for the node of a workload. Its neighbours fail with it, so their visitors come too.
-#[must_use]
-pub fn with_visitors_of_node(cluster: &Cluster, site: &Site, path: Option<&str>) -> Cluster {
-    let mut copy = with_all_visitors(cluster, path);
-    if cluster.loads().is_empty()
-        && let Some((workload, service)) = site.focus().zip(site.service_key())
-        && Recorder::new(&copy).unreached(&copy).contains(&workload)
-    {
-        let front = visitors::front_of(cluster, &service);
-        let mut loads = copy.loads().iter();
-        if !loads.any(|it| visitors::service_of(&copy, &it.spec).as_ref() == Some(&front)) {
-            visitors::send_to(&mut copy, &[front], path);
-        }
+        visitors::send_to_application(&mut copy, target.as_slice(), path);
     }
     copy
 }
@@ -154,15 +119,8 @@ pub fn for_worst_hit(
 #[must_use]
 pub fn answers(cluster: &Cluster, path: &str) -> bool {
     visitors::own_services(cluster).chunks(1).any(|service| {
-        visited(cluster, service, Some(path))
-            .loads()
-            .iter()
-            .any(|it| *it.spec.path == *path && it.total().lost() == 0)
+        let mut copy = cluster.clone();
+        visitors::send_to(&mut copy, service, Some(path));
+        copy.loads().iter().any(|load| *load.spec.path == *path && load.total().lost() == 0)
     })
-}
-
-fn visited(cluster: &Cluster, services: &[ObjectKey], path: Option<&str>) -> Cluster {
-    let mut copy = cluster.clone();
-    visitors::send_to(&mut copy, services, path);
-    copy
 }

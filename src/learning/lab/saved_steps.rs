@@ -14,8 +14,8 @@ use podlab_session::past::Past;
 use podlab_session::recording::typed_commands;
 
 use crate::recording::in_one_line;
-use crate::rehearsal::LabError;
 use crate::steps::{Step, StepKind};
+use crate::trial::LabError;
 use crate::variant::{OF_PLACEHOLDERS, SURROUNDINGS, file_of};
 
 /// What a sandbox has for the person who plays it, and an experiment does not need.

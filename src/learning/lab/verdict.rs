@@ -50,11 +50,13 @@ impl fmt::Display for Figure {
     }
 }
 
-/// `account` is `None` unless it is complete, and `plan` is `None` for a fault or a command.
+/// `account` is `None` unless it is complete, and `plan` is `None` for a fault or a command. A share
+/// of the requests is taken of at least `window`, so that a variant which recovers sooner is not worse.
 pub(crate) fn judge(
     expected: &Expectation,
     account: Option<&Account>,
     plan: Option<&Plan>,
+    window: u64,
 ) -> Vec<Verdict> {
     use Figure::{Amount, Code, Flag};
 
@@ -85,8 +87,9 @@ pub(crate) fn judge(
         }
         Some(format::Amount::Share(share)) => {
             add("requestsLost", Some(Figure::Share(share)), About::Serving, &|it, _| {
-                let lost = it.requests_lost.against(share.0 * it.requests_sent / Share::ALL.0)?;
-                Ok(Figure::Share(Share::of(lost, it.requests_sent)))
+                let sent = it.requests_sent.max(window);
+                let lost = it.requests_lost.against(share.0 * sent / Share::ALL.0)?;
+                Ok(Figure::Share(Share::of(lost, sent)))
             })
         }
         None => {}
@@ -134,7 +137,8 @@ pub(crate) fn judge(
         it.stop.map(|stop| seconds(stop.took)).ok_or(Unmeasured::NoStop)
     });
     add("exitCode", expected.exit_code.map(Code), About::Other, &|it, _| {
-        it.stop.map(|stop| Code(stop.code)).ok_or(Unmeasured::NoStop)
+        let kill = it.kill.filter(|_| expected.exit_code == Some(0));
+        kill.or(it.stop).map(|stop| Code(stop.code)).ok_or(Unmeasured::NoStop)
     });
     add("checkFailed", expected.check_failed.map(Flag), About::Commands, &|it, _| {
         if it.has(&HarmKind::CommandFailed) {
@@ -177,11 +181,12 @@ impl About {
     fn is_voided_by(self, doubt: Unmeasured, expected: &Expectation) -> bool {
         let expects_error = expected.check_failed == Some(true);
         match doubt {
+            Unmeasured::NoEffect => true,
             _ if self == Self::Commands => false,
             Unmeasured::NothingMatched => true,
             Unmeasured::CommandFailed => !expects_error,
             _ if expects_error || expected.recovered == Some(false) => false,
-            Unmeasured::NeverReady => self != Self::Other,
+            Unmeasured::NeverReady | Unmeasured::OutdatedModel => self != Self::Other,
             Unmeasured::NeverComplete => self == Self::Recovery,
             _ => true,
         }

@@ -1,12 +1,15 @@
-//! Records a cluster from the instant at which one failure strikes, and keeps its account up to date.
+//! Records the user's cluster from the instant at which one failure strikes, and keeps its account
+//! up to date. It runs nothing itself.
 
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::Scenario;
 use podlab_scenario::failure::{Plan, Progress};
+use podlab_scenario::player::Player;
 
-use crate::account::{Account, Act, Ending, accounts};
+use crate::account::{Account, Act, Ending, Replay, accounts};
 use crate::recorder::{Action, Findings, Recorder, actions};
 use crate::recording::{Fact, Recording, Secrets, quotation};
 
@@ -19,8 +22,8 @@ const PREPARATION_INTERVAL: SimDuration = SimDuration::from_millis(250);
 pub struct Watch {
     /// `None` for a command that somebody has typed.
     pub plan: Option<Arc<Plan>>,
-    /// All has to be well for at least this long before the account ends.
-    pub(crate) calm: SimDuration,
+    /// The cluster without this failure, if something else is wrong in it.
+    replay: Option<Replay>,
     /// The scripts of the lab that still run.
     scripts: Vec<u64>,
     /// The failure's own script.
@@ -48,23 +51,32 @@ struct Begun {
 
 impl Watch {
     /// `before` does not have the script yet.
-    pub(crate) fn of_script(before: &Cluster, plan: Arc<Plan>, script: u64) -> Self {
-        let stage = Stage::Preparing(Box::new(before.clone()));
-        Self { plan: Some(plan), scripts: vec![script], cause: Some(script), ..Self::at(stage) }
+    pub(crate) fn of_script(
+        scenario: &Arc<Scenario>,
+        before: &Cluster,
+        plan: Arc<Plan>,
+        script: u64,
+    ) -> Self {
+        Self {
+            plan: Some(plan),
+            replay: replay_of(scenario, before, &Recorder::new(before)),
+            scripts: vec![script],
+            cause: Some(script),
+            has_failed_late: false,
+            stage: Stage::Preparing(Box::new(before.clone())),
+        }
     }
 
     /// For a command or a fault that has happened at `at`, and needs no script.
-    pub(crate) fn of_action(before: &Cluster, action: &Action) -> Self {
-        Self::at(Stage::begun(before, action.at, &|act, recording| Act {
+    pub(crate) fn of_action(scenario: &Arc<Scenario>, before: &Cluster, action: &Action) -> Self {
+        let stage = Stage::begun(before, action.at, &|act, recorder| Act {
             done_at: Some(action.at),
-            ..act.naming(action.words(), recording)
-        }))
-    }
-
-    fn at(stage: Stage) -> Self {
+            replay: replay_of(scenario, before, recorder),
+            ..act.naming(action.words(), &recorder.recording)
+        });
         Self {
             plan: None,
-            calm: SimDuration::ZERO,
+            replay: None,
             scripts: Vec::new(),
             cause: None,
             has_failed_late: false,
@@ -118,7 +130,7 @@ impl Watch {
             _ => {
                 let at = strike.unwrap_or(before.now());
                 self.stage = Stage::begun(before, at, &|act, _| {
-                    Act { calm: self.calm, ..act }.with_plan(plan)
+                    Act { replay: self.replay.clone(), ..act }.with_plan(plan)
                 });
             }
         }
@@ -169,9 +181,9 @@ impl Watch {
 }
 
 impl Stage {
-    fn begun(before: &Cluster, at: SimTime, aim: &dyn Fn(Act, &Recording) -> Act) -> Self {
+    fn begun(before: &Cluster, at: SimTime, aim: &dyn Fn(Act, &Recorder) -> Act) -> Self {
         let recorder = Recorder::new(before);
-        let act = aim(Act::new(at, &recorder, before), &recorder.recording);
+        let act = aim(Act::new(at, &recorder, before), &recorder);
         Self::Begun(Box::new(Begun { recorder, findings: Findings::default(), act, account: None }))
     }
 }
@@ -203,6 +215,11 @@ impl Begun {
         }
         self.account = Some(new);
     }
+}
+
+fn replay_of(scenario: &Arc<Scenario>, before: &Cluster, recorder: &Recorder) -> Option<Replay> {
+    let fork = || Player::new(scenario, before.clone(), Vec::new());
+    recorder.is_unsettled(before).then(|| Replay::new(fork(), recorder.clone()))
 }
 
 /// Notes how the script of a failure or of its repair has ended. Returns `None` while it runs, and

@@ -4,8 +4,6 @@
 //! no goal and whose timeline does something, but that keeps the defaults of a lesson.
 //! [`schedule`](crate::schedule) plays the timeline, and the crate `podlab-lab` tells the results.
 
-use std::collections::BTreeMap;
-
 use serde_json::Value;
 
 use podlab_cluster::{Addon, Cluster, NetworkSpec, is_system_namespace};
@@ -13,7 +11,7 @@ use podlab_engine::SimDuration;
 use podlab_model::{Meta, Pod};
 use podlab_network::Plugin;
 
-use crate::assumptions::{self, Correction, Mistake, visitors};
+use crate::assumptions::{self, Mistake, visitors};
 use crate::failure::{Need, built_in};
 use crate::format::{ScenarioFile, ScenarioSpec, Step};
 use crate::scenario::Scenario;
@@ -41,6 +39,8 @@ const STORY: [(&str, &str); 3] = [
 pub(crate) struct Defaults {
     waits_for_pods: bool,
     has_visitors: bool,
+    /// Whether the file leaves the machines to podlab.
+    pub(crate) chooses_cluster: bool,
 }
 
 /// Whether its file has no `steps` at all.
@@ -114,21 +114,29 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
     spec.defaults = Some(Defaults {
         waits_for_pods: written.get("settle").is_none(),
         has_visitors: written.get("load").is_none(),
+        chooses_cluster: written.get("cluster").is_none(),
     });
 
     // Without the plugin or the add-on, such an object would have no effect.
-    let needs = |need: Need, kind: &str| {
+    let needs = |need: Need, kind: Option<&str>| {
         let applied = spec.timeline.iter().flat_map(|entry| &entry.apply);
         let mut failures = spec.failures.iter().chain(built_in()).filter(|failure| {
             spec.timeline.iter().any(|entry| entry.failure.as_ref() == Some(&failure.name))
         });
-        spec.manifests.iter().chain(applied).any(|object| object["kind"] == kind)
+        spec.manifests
+            .iter()
+            .chain(applied)
+            .any(|object| Some(&object["kind"]) == kind.map(Value::from).as_ref())
             || failures.any(|failure| failure.needs.contains(&need))
     };
-    let needs_policies = needs(Need::Policies, "NetworkPolicy");
-    let needs_metrics = needs(Need::Metrics, "HorizontalPodAutoscaler");
+    let needs_policies = needs(Need::Policies, Some("NetworkPolicy"));
+    let needs_metrics = needs(Need::Metrics, Some("HorizontalPodAutoscaler"));
+    let needs_masters = needs(Need::ThreeMasters, None) && written.get("cluster").is_none();
 
     let cluster = &mut spec.cluster;
+    if needs_masters {
+        cluster.control_planes = 3;
+    }
     if needs_policies && cluster.profile.is_none() {
         cluster.network.get_or_insert(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
     }
@@ -150,11 +158,36 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
     if needs_metrics && !cluster.addons.contains(&Addon::MetricsServer) {
         cluster.addons.push(Addon::MetricsServer);
     }
+    let is_balanced = |object: &Value| object["spec"]["type"] == "LoadBalancer";
+    let has_own_pool =
+        spec.manifests.iter().any(|object| object["metadata"]["namespace"] == "metallb-system");
+    if written.get("cluster").is_none() && spec.manifests.iter().any(is_balanced) && !has_own_pool {
+        cluster.addons.push(Addon::Metallb);
+        // After the file's own objects, whose places in the file are known by their indices.
+        spec.manifests.extend(assumptions::address_pool());
+    }
+
     let has_class = cluster.addons.contains(&Addon::DefaultStorageClass)
         || spec.manifests.iter().any(is_default_class);
     if !has_class {
         cluster.addons.push(Addon::DefaultStorageClass);
     }
+}
+
+/// Whether this manifest is a quota that is listed after a workload of its namespace.
+#[must_use]
+pub fn is_late_quota(manifests: &[Value], index: usize) -> bool {
+    fn namespace(object: &Value) -> &str {
+        object["metadata"]["namespace"].as_str().unwrap_or("default")
+    }
+
+    let quota = &manifests[index];
+    let has_pods =
+        |object: &Value| object["kind"] == "Pod" || object["spec"].get("template").is_some();
+    quota["kind"] == "ResourceQuota"
+        && manifests[..index]
+            .iter()
+            .any(|object| has_pods(object) && namespace(object) == namespace(quota))
 }
 
 fn is_default_class(object: &Value) -> bool {
@@ -163,11 +196,7 @@ fn is_default_class(object: &Value) -> bool {
 
 impl Defaults {
     /// To be called when the cluster has had its usual time to settle.
-    pub(crate) fn apply(
-        self,
-        cluster: &mut Cluster,
-        corrections: &BTreeMap<String, Correction>,
-    ) -> Result<(), Mistake> {
+    pub(crate) fn apply(self, cluster: &mut Cluster, spec: &ScenarioSpec) -> Result<(), Mistake> {
         let is_starting = |pod: &Pod| {
             let is_own = !is_system_namespace(pod.metadata.namespace());
             is_own && pod.is_active() && pod.node().is_some() && !pod.is_ready()
@@ -177,9 +206,27 @@ impl Defaults {
             cluster.run_until(cluster.now() + SimDuration::from_secs(5));
         }
 
-        assumptions::make(cluster, corrections)?;
+        assumptions::make(cluster, &spec.workloads)?;
         if self.has_visitors {
-            visitors::send_to_application(cluster, None);
+            let targets = spec.timeline.iter().filter_map(|entry| entry.target.as_deref());
+            visitors::send_to_application(cluster, &Vec::from_iter(targets), None);
+        }
+        Ok(())
+    }
+
+    /// Gives podlab's own nodes the zones or racks that a failure in the timeline requires.
+    pub(crate) fn label_nodes(
+        self,
+        cluster: &mut Cluster,
+        spec: &ScenarioSpec,
+    ) -> Result<(), String> {
+        for (failure, need) in [("zone-down", Need::Zones), ("rack-down", Need::Racks)] {
+            let mut entries = spec.timeline.iter();
+            if self.chooses_cluster
+                && entries.any(|entry| entry.failure.as_deref() == Some(failure))
+            {
+                assumptions::supply(cluster, need, None)?;
+            }
         }
         Ok(())
     }

@@ -60,6 +60,7 @@ mod origins;
 pub mod own_files;
 pub mod pages;
 pub mod paper;
+pub mod player;
 mod prelude;
 mod recovery;
 pub mod reference;

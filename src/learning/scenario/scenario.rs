@@ -12,6 +12,7 @@ use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
 
 use super::draw::card::CardDraw;
+use super::experiment::is_late_quota;
 use super::failure::Break;
 use super::format::{self, GoalPart};
 use super::goal::{Expression, breakdown};
@@ -415,8 +416,18 @@ impl Scenario {
             return Some(error);
         }
 
+        if let Some(Err(error)) =
+            self.format.defaults.map(|defaults| defaults.label_nodes(cluster, &self.format))
+        {
+            return Some(error);
+        }
+
         // One by one: a later object may need the namespace or the kind that an earlier one adds.
         for (index, object) in self.spec().manifests.iter().enumerate() {
+            // A Pod that is created while a new quota is being counted is missed until the next resync.
+            if self.format.defaults.is_some() && is_late_quota(&self.spec().manifests, index) {
+                cluster.run_until(cluster.now() + SimDuration::from_secs(1));
+            }
             let (number, text) = (OWN_INVOCATIONS + index as u64, Some(yaml::write(object)));
             if let Err(refusal) = setup_command::numbered(cluster, number, "apply -f -", text) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
@@ -440,7 +451,7 @@ impl Scenario {
         }
         cluster.run_until(cluster.now() + self.spec().settle.0);
         if let Some(defaults) = self.format.defaults
-            && let Err(mistake) = defaults.apply(cluster, &self.format.workloads)
+            && let Err(mistake) = defaults.apply(cluster, &self.format)
         {
             let pointer = format!("/spec/workloads/{}", mistake.workload.replace('/', "~1"));
             return Some(format!("{}: {}", self.place(&pointer), mistake.message));

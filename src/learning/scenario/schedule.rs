@@ -6,15 +6,19 @@ use podlab_cluster::fault::opposite;
 use podlab_cluster::{Cluster, Fault, Input};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 
-use crate::experiment::is_experiment;
-use crate::failure::{Break, PlanError, TimedFailure};
+use crate::experiment::{has_results, is_experiment};
+use crate::failure::{Break, Plan, PlanError, Script, TimedFailure};
 use crate::format::{Duration, Expectation};
 use crate::lesson::Lesson;
+use crate::player::Player;
 use crate::scenario::Scenario;
 use crate::spec::TimelineEntry;
 pub use crate::timeline::CommandResult;
 use crate::timeline::{TimelineWatch, inputs_of};
 use crate::{fault_syntax, new_nodes};
+
+/// The lab fetches a fork within a second, and cues that close together are rare.
+const FORKS_MAX: usize = 4;
 
 /// An entry of the timeline that is due after the arrival.
 #[derive(Clone, Debug)]
@@ -28,6 +32,8 @@ pub struct Cue {
     pub expect: Option<Expectation>,
     /// Its fault, its manifests and its lines, each as a command.
     commands: Vec<String>,
+    /// Set for a failure that was planned before, in place of its name and target.
+    plan: Option<Arc<Plan>>,
 }
 
 #[derive(Clone, Debug)]
@@ -51,6 +57,8 @@ pub struct Schedule {
     begun: Vec<Begun>,
     /// By the index of the cue.
     mends: SortedMap<usize, Mend>,
+    /// The states just before the latest cues began, oldest first. `None` if nobody needs them.
+    forks: Option<Vec<Arc<Player>>>,
 }
 
 /// The fault with which `for` ends another.
@@ -92,6 +100,7 @@ pub fn cues(scenario: &Scenario) -> Vec<Cue> {
                 },
                 commands: commands_of(entry),
                 expect: written.and_then(|it| it.expect),
+                plan: None,
             });
         }
     }
@@ -103,6 +112,33 @@ pub fn cues(scenario: &Scenario) -> Vec<Cue> {
         }
     }
     cues
+}
+
+impl Cue {
+    /// A failure that begins at once, for a [`Player`] of this cluster.
+    #[must_use]
+    pub fn of_failure(wanted: Break, expect: Option<Expectation>, cluster: &Cluster) -> Self {
+        // The cluster may have played a timeline before.
+        let is_free = |slot: &usize| {
+            cluster.workstation().script(Script::number_in_timeline(*slot)).is_none()
+        };
+        Self {
+            entry: 0,
+            slot: (0..usize::MAX).find(is_free).expect("a cluster has few scripts"),
+            at: SimDuration::ZERO,
+            deed: Deed::Break(wanted),
+            expect,
+            commands: Vec::new(),
+            plan: None,
+        }
+    }
+
+    /// The same for a failure that is already planned. It is repaired after `lasts`.
+    #[must_use]
+    pub fn of_plan(plan: Arc<Plan>, lasts: Option<SimDuration>, cluster: &Cluster) -> Self {
+        let wanted = Break { failure: plan.failure.name.clone(), lasts, ..Break::default() };
+        Self { plan: Some(plan), ..Self::of_failure(wanted, None, cluster) }
+    }
 }
 
 impl Deed {
@@ -162,7 +198,45 @@ fn commands_of(entry: &TimelineEntry) -> Vec<String> {
 
 impl Schedule {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        Self { cues: cues(scenario).into(), begun: Vec::new(), mends: SortedMap::new() }
+        Self { forks: has_results(scenario).then(Vec::new), ..Self::with_cues(cues(scenario)) }
+    }
+
+    pub(crate) fn with_cues(cues: Vec<Cue>) -> Self {
+        Self {
+            cues: cues.into(),
+            begun: Vec::new(),
+            mends: SortedMap::new(),
+            forks: Some(Vec::new()),
+        }
+    }
+
+    /// A copy that begins no cue from this one on.
+    pub(crate) fn until_cue(&self, cue: usize) -> Self {
+        Self { cues: self.cues[..cue].into(), forks: None, ..self.clone() }
+    }
+
+    /// Plays on from the instant at which this cue began, without it and without all later ones.
+    /// `None` unless it is among the latest that have begun.
+    #[must_use]
+    pub fn fork_without(&self, cue: usize) -> Option<Player> {
+        let fork = self.forks.iter().flatten().rfind(|fork| fork.schedule.begun_count() <= cue)?;
+        let mut player = Player { schedule: fork.schedule.until_cue(cue), ..Player::clone(fork) };
+        player.submit_due_inputs();
+        Some(player)
+    }
+
+    fn keep_fork(&mut self, elapsed: SimDuration, scenario: &Arc<Scenario>, cluster: &Cluster) {
+        let Some(mut forks) = self.forks.take() else { return };
+        if forks.len() == FORKS_MAX {
+            forks.remove(0);
+        }
+        forks.push(Arc::new(Player {
+            scenario: Arc::clone(scenario),
+            schedule: self.clone(),
+            started_at: cluster.now().saturating_sub(elapsed),
+            cluster: cluster.clone(),
+        }));
+        self.forks = Some(forks);
     }
 
     #[must_use]
@@ -189,9 +263,13 @@ impl Schedule {
     pub(crate) fn due(
         &mut self,
         since_arrival: SimDuration,
-        scenario: &Scenario,
+        scenario: &Arc<Scenario>,
         cluster: &Cluster,
     ) -> Vec<Input> {
+        if self.count_due(since_arrival) > self.begun.len() {
+            self.keep_fork(since_arrival, scenario, cluster);
+        }
+
         let repairs = self.begun.iter_mut().filter_map(|begun| match begun {
             Begun::Failure(failure) => failure.repair_if_due(cluster),
             _ => None,
@@ -206,7 +284,13 @@ impl Schedule {
             let cue = &self.cues[index];
             self.begun.push(match &cue.deed {
                 Deed::Break(wanted) => {
-                    match TimedFailure::begin(wanted, cue.slot, scenario, cluster) {
+                    let begun = match &cue.plan {
+                        Some(plan) => {
+                            Ok(TimedFailure::of_plan(plan, wanted.lasts, cue.slot, cluster))
+                        }
+                        None => TimedFailure::begin(wanted, cue.slot, scenario, cluster),
+                    };
+                    match begun {
                         Ok((failure, input)) => {
                             inputs.push(input);
                             Begun::Failure(failure)

@@ -40,27 +40,42 @@ pub struct Variant {
     /// whole object that the file lacks is added.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub patches: Vec<Value>,
-    /// In one that podlab proposes: commands that run before the start.
-    #[serde(skip)]
-    pub commands: Vec<String>,
+    /// Commands that run 90 seconds before the start, for a change that no patch can make.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub run: Vec<String>,
 }
 
 impl Variant {
     /// # Errors
     /// When the file does not load with these changes.
-    pub fn scenario(&self, original: &Scenario, strikes: Strikes) -> Result<Scenario, String> {
+    pub fn scenario(&self, original: &Scenario, mut strikes: Strikes) -> Result<Scenario, String> {
         let documents =
             yaml::read(&original.source, &original.text).map_err(|error| error.to_string())?;
         let mut document = self.applied_to(&documents[0].value).map_err(|flaw| flaw.message)?;
-        if let Value::Array(timeline) = &mut document["spec"]["timeline"]
-            && !self.commands.is_empty()
-        {
-            timeline.push(json!({"at": "-90s", "run": self.commands}));
+        let is_first_cluster =
+            !self.cluster.is_empty() && documents[0].value["spec"]["cluster"].is_null();
+        if is_first_cluster && !self.cluster.contains_key("controlPlanes") {
+            document["spec"]["cluster"]["controlPlanes"] =
+                original.spec().cluster.control_planes.into();
+        }
+        if !self.run.is_empty() {
+            let entry = json!({"at": "-90s", "run": self.run});
+            match &mut document["spec"]["timeline"] {
+                Value::Array(timeline) => timeline.push(entry),
+                none => *none = json!([entry]),
+            }
+        }
+        for repeat in strikes.values_mut() {
+            repeat.patches.clone_from(&self.patches);
         }
 
         let mut scenario = read_derived(&original.source, &yaml::write(&document))
             .map_err(|error| error.message)?;
-        Arc::make_mut(&mut scenario.format).strikes = strikes;
+        let format = Arc::make_mut(&mut scenario.format);
+        format.strikes = strikes;
+        if let Some(defaults) = &mut format.defaults {
+            defaults.chooses_cluster |= is_first_cluster;
+        }
         Ok(scenario)
     }
 
@@ -77,9 +92,10 @@ impl Variant {
             *count = json!([apply_merge(pool, &json!({"count": count}))]);
         }
 
-        let mut document =
-            apply_merge(document, &json!({"spec": {"variants": null, "cluster": cluster}}));
+        // Even an empty `cluster` would turn off what podlab supplies to a file without one.
+        let mut document = apply_merge(document, &json!({"spec": {"variants": null}}));
         if !self.cluster.is_empty() {
+            document = apply_merge(&document, &json!({"spec": {"cluster": cluster}}));
             let merged =
                 from_value::<ClusterSpec>(with_node_pools(&document)["spec"]["cluster"].take());
             let checked = merged
@@ -175,16 +191,17 @@ fn remove_overridden_strings(secret: &mut Value, patch: &Value) {
 pub(crate) fn flaw(spec: &ScenarioSpec, document: &Value) -> Option<Flaw> {
     spec.variants.iter().enumerate().find_map(|(index, variant)| {
         let pointer = format!("/spec/variants/{index}");
-        let message = if spec.defaults.is_none() || spec.timeline.is_empty() {
-            "only an experiment with a timeline and without `steps` has variants".to_owned()
+        let message = if spec.defaults.is_none() {
+            "only an experiment without `steps` has variants".to_owned()
         } else if index == VARIANTS_MAX {
             format!("an experiment has at most {VARIANTS_MAX} variants")
         } else if variant.name.trim().is_empty()
             || spec.variants[..index].iter().any(|it| it.name == variant.name)
         {
             "each variant needs a name of its own".to_owned()
-        } else if variant.cluster.is_empty() && variant.patches.is_empty() {
-            "this variant has neither `cluster` nor `patches`, so it changes nothing".to_owned()
+        } else if variant.cluster.is_empty() && variant.patches.is_empty() && variant.run.is_empty()
+        {
+            "this variant has no `cluster`, `patches` or `run`, so it changes nothing".to_owned()
         } else {
             let flaw = variant.applied_to(document).err()?;
             return Some(Flaw { pointer: pointer + &flaw.pointer, ..flaw });

@@ -62,7 +62,7 @@ fn a_seat_answers_with_the_requests_that_its_lab_has_counted() {
     room.does(ada, "", "The teacher did this");
     press(&mut room.apps[ada], "wait:90s");
     room.does(TEACHER, "", "Happened: 1 +Harmed: 1");
-    room.does(TEACHER, "a enter", r"Ada +requests lost: [1-9].*recovered in");
+    room.does(TEACHER, "a enter", r"Ada +failed requests: [1-9].*recovered in");
 
     press(&mut room.apps[ada], "'check' enter wait:1s");
     let session = room.apps[ada].session_mut().unwrap();
@@ -123,14 +123,14 @@ fn only_a_measured_cost_is_good_and_a_seat_in_an_exam_is_named() {
     });
     insta::assert_snapshot!(groups.collect::<String>(), @r#"
     "bad" "It happened, and did harm."
-      "<b>Many" "requests lost: 7,049 · recovered in 71582788 min 15 s"
-      "Few" "requests lost: 2 · recovered in 5 s"
+      "<b>Many" "failed requests: 7,049 · recovered in 71582788m15s"
+      "Few" "failed requests: 2 · recovered in 5s"
     "warning" "It happened, but lost requests were not measured."
-      "Unseen" "requests not measured · recovered in 5 s"
+      "Unseen" "requests not measured · recovered in 5s"
     "warning" "It happened and is not over. No request is lost so far."
-      "Waiting" "requests lost: 0 · not recovered yet"
+      "Waiting" "failed requests: 0 · not recovered yet"
     "good" "It happened and is over. No request was lost."
-      "Well" "requests lost: 0 · recovered in 5 s"
+      "Well" "failed requests: 0 · recovered in 5s"
     "accent" "It could not happen. They are in an exam or a night."
       "Examinee" ""
     "muted" "No answer. They may be offline, or have an older podlab."

@@ -34,7 +34,7 @@ fn a_seat_has_finished_an_experiment_when_it_has_watched_it() {
     assert!(!room.apps[seat].is_finished());
 
     let screen = press(&mut room.apps[seat], "wait:65s");
-    assert!(screen.contains("expectations are met") && room.apps[seat].is_finished(), "{screen}");
+    assert!(screen.contains("expectations passed") && room.apps[seat].is_finished(), "{screen}");
 
     room.until(|apps| !apps[seat].has_unsent_inputs());
     let results = room.server.page("Results", "results.csv");

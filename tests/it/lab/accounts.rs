@@ -2,18 +2,18 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Account, Rehearsal};
+use podlab_lab::Account;
 use podlab_model::core::Event;
 use podlab_model::time::sim_time;
 
-use super::{kiosk, lab, open, plan, told};
+use super::{account_in, kiosk, lab, open, plan, rehearse, told, trial};
 use crate::harness::slow;
 
 /// The account, and the cluster at its end.
 fn try_in(scenario: &str, failure: &str) -> (Account, Cluster) {
     let before = open(scenario).cluster().clone();
-    let mut rehearsal = Rehearsal::new(&before, &plan(failure, &before).unwrap());
-    (rehearsal.finish().unwrap(), rehearsal.cluster().clone())
+    let played = trial(&before, &plan(failure, &before).unwrap());
+    (account_in(&played).clone(), played.cluster().clone())
 }
 
 /// On the cluster's clock.
@@ -38,7 +38,7 @@ fn sigkill_comes_when_the_grace_period_of_that_pod_is_over() {
 
         assert!(
             told(&account).lines().any(|it| it.starts_with(&format!("0:{grace:02} "))
-                && it.contains(&format!("the grace period of {grace} s is over"))),
+                && it.contains(&format!("the grace period of {grace}s is over"))),
             "{}",
             told(&account)
         );
@@ -61,7 +61,7 @@ fn a_dead_node_costs_what_the_toleration_and_the_rate_make_it_cost() {
 
         let [not_ready, evicted] =
             ["lab-node-not-ready", "lab-toleration-over"].map(|id| second_of(&account, id));
-        assert!(told(&account).contains(&format!("has tolerated that for {seconds} s")));
+        assert!(told(&account).contains(&format!("has tolerated that for {seconds}s")));
         assert!(not_ready.abs_diff(second_of_event(&cluster, "NodeNotReady")) <= 1);
         assert!(evicted.abs_diff(second_of_event(&cluster, "TaintManagerEviction")) <= 1);
         assert!(evicted.abs_diff(not_ready + seconds) <= 1);
@@ -138,7 +138,7 @@ fn a_failure_can_have_happened_before_the_learner_arrives() {
 }
 
 fn account_of(name: &str, cluster: &podlab_cluster::Cluster) -> String {
-    told(&Rehearsal::new(cluster, &plan(name, cluster).unwrap()).finish().unwrap())
+    told(&rehearse(cluster, &plan(name, cluster).unwrap()))
 }
 
 #[slow]
@@ -162,7 +162,7 @@ fn masters_are_not_counted_among_the_nodes_that_a_toleration_would_open() {
 #[test]
 fn a_failure_of_the_database_costs_orders_and_no_pages() {
     for failure in ["database-down", "volume-full", "claim-deleted"] {
-        let account = Rehearsal::new(lab(), &plan(failure, lab()).unwrap()).finish().unwrap();
+        let account = rehearse(lab(), &plan(failure, lab()).unwrap());
         let [visitors, orders] = &account.clients[..] else { panic!("the lab has two clients") };
         let text = told(&account);
 
@@ -178,7 +178,7 @@ fn the_static_pods_of_a_master_without_power_are_not_told_as_a_workload() {
         cluster: {controlPlanes: 3, nodes: 1}\n  timeline: [{at: 1s, break: master-down}]\n";
     std::fs::write(folder.path().join("m.yaml"), file).unwrap();
 
-    let (_, text) = crate::harness::podlab(folder.path(), "run m.yaml");
+    let (_, text) = crate::harness::podlab(folder.path(), "run m.yaml --verbose");
     assert!(text.contains("loses power") && !text.contains("SIGTERM"), "{text}");
     assert!(!text.contains("-master-"), "{text}");
 }
@@ -187,12 +187,12 @@ fn the_static_pods_of_a_master_without_power_are_not_told_as_a_workload() {
 #[test]
 fn a_dead_master_that_had_the_controller_manager_is_noticed_later_than_other_nodes() {
     let folder = tempfile::tempdir().unwrap();
-    let (_, text) = crate::harness::podlab(folder.path(), "break master-down master-1");
+    let (_, text) = crate::harness::podlab(folder.path(), "break master-down master-1 --verbose");
     let text = Vec::from_iter(text.split_whitespace()).join(" ");
 
     assert!(text.contains("takes over the lease") && !text.contains("Pod of master"), "{text}");
     assert!(
-        text.contains("s after its last heartbeat") && !text.contains("after 50 s without"),
+        text.contains("s after its last heartbeat") && !text.contains("after 50s without"),
         "{text}"
     );
 }

@@ -8,11 +8,12 @@ fn case(name: &str) -> String {
     std::fs::read_to_string(format!("{folder}/{name}.yaml")).unwrap()
 }
 
-/// Requires the exit code of `podlab ARGUMENTS FILE`, and the phrases in this order.
+/// Requires the exit code of `podlab ARGUMENTS FILE`, and the phrases in this order in its full report.
 #[track_caller]
 fn tells(arguments: &str, file: &str, code: i32, phrases: &[&str]) -> String {
+    let verbose = if arguments.contains("--all") { "" } else { " --verbose" };
     let (own_code, output) =
-        podlab(folder_with("a.yaml", file).path(), &format!("{arguments} a.yaml"));
+        podlab(folder_with("a.yaml", file).path(), &format!("{arguments} a.yaml{verbose}"));
     assert_eq!(own_code, code, "{output}");
 
     let line = Vec::from_iter(output.split_whitespace()).join(" ");
@@ -33,22 +34,22 @@ fn notes(workloads: &str, entry: &str) -> String {
 #[slow]
 #[test]
 fn visitors_need_neither_a_master_nor_the_dns_nor_a_quota() {
-    tells("run", &case("one-master-dns"), 1, &["from outside", "It cost none"]);
-    let through = ["through ingress/site to service/site", "It cost none"];
+    tells("run", &case("one-master-dns"), 1, &["from outside", "requests succeeded"]);
+    let through = ["through ingress/site to service/site", "requests succeeded"];
     tells("break dns-down --from", &case("visitors-behind-the-door"), 0, &through);
-    tells("run", &case("quota-refuses-the-crowd"), 0, &["Traffic spikes", "It cost none"]);
+    tells("run", &case("quota-refuses-the-crowd"), 0, &["Traffic spikes", "requests succeeded"]);
 }
 
 #[slow]
 #[test]
 fn visitors_come_to_a_service_that_is_broken_at_the_start() {
-    let course = ["Broken from the start", "served again", "begin to be refused"];
+    let course = ["Broken from the start", "succeed again", "start failing (connection refused)"];
     tells("run", &case("broken-service-gets-no-visitors"), 0, &course);
 }
 
 #[test]
 fn a_stand_in_fails_with_the_database_that_its_settings_name() {
-    let course = ["notes calls db (DATABASE_URL)", "test record", "Visitors lost 6"];
+    let course = ["notes calls db (DATABASE_URL)", "test record", "622 of 722"];
     tells("run", &case("database-that-nobody-calls"), 1, &course);
 }
 
@@ -59,7 +60,7 @@ fn the_dns_is_named_when_a_call_fails_for_lack_of_it() {
         "run",
         &notes("{}", "break: dns-down"),
         1,
-        &["error pages", "does not recover", "coredns"],
+        &["error responses", "does not recover", "coredns"],
     );
 }
 
@@ -67,7 +68,7 @@ fn the_dns_is_named_when_a_call_fails_for_lack_of_it() {
 #[test]
 fn the_file_corrects_the_calls_and_the_start() {
     let file = notes("{notes: {calls: [], startsAfter: 20s}}", "break: sigterm, target: notes");
-    let text = tells("run", &file, 1, &["listens after 20 s", "Visitors lost 2"]);
+    let text = tells("run", &file, 1, &["listens after 20s", "209 of 302"]);
     assert!(!text.contains("calls db"), "{text}");
 }
 
@@ -147,7 +148,7 @@ fn a_copy_is_struck_only_once_it_serves_again() {
 #[test]
 fn a_worker_is_helped_by_replicas_and_its_shell_ignores_sigterm() {
     let file = case("worker-with-one-replica");
-    tells("break sigterm --from", &file, 0, &["3 replicas on different nodes 0 s"]);
+    tells("break sigterm --from", &file, 0, &["3 replicas on different nodes 0s"]);
     tells("break sigterm-ignored --from", &file, 0, &["ignores SIGTERM", "exit code is 137"]);
 }
 
@@ -247,6 +248,6 @@ fn the_node_of_a_worker_takes_its_neighbours_along_and_the_conclusion_names_them
         "break drain mailer --from",
         file,
         0,
-        &["Visitors have lost", "also takes down db, notes"],
+        &["have failed so far", "also takes down db, notes"],
     );
 }

@@ -3,12 +3,12 @@
 use podlab_app::locale::Locale;
 use podlab_cluster::Cluster;
 use podlab_explain::diagnosis::{self, Message, Sentences, Subject, Value};
-use podlab_lab::{Fact, Rehearsal};
+use podlab_lab::Fact;
 use podlab_scenario::failure::{self, Failure, Need, PlanError};
 use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, catalog};
 
-use super::{lab, plan, told};
+use super::{lab, plan, repaired, told, trial};
 use crate::harness::{slow, sweep};
 
 /// The account of a failure has one of these.
@@ -20,9 +20,7 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "crash" => &["killed by SIGKILL"],
         "not-ready" => &["annotation podlab.dev/not-ready"],
         // With several masters it only matters if a leader runs beside that API server.
-        "api-server-down" => {
-            &["was active", "kubectl could change nothing", "No harm was measured"]
-        }
+        "api-server-down" => &["was active", "rejected writes", "withstood the failure"],
         "etcd-slow" => &["elects", "No scheduler was active"],
         "crash-loop" => &["CrashLoopBackOff"],
         "out-of-memory" | "default-limit" => &["OOMKilled"],
@@ -35,23 +33,23 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "forbidden" => &["no binding gives the role", "on configmaps, but not list"],
         "metrics-down" => &["gets no metrics"],
         "no-endpoints" | "dns-down" | "database-down" => &["has no ready Pod left"],
-        "wrong-port" | "policy-blocks" | "packet-loss" => &["Visitors have lost"],
-        "broken-release" => &["Visitors have lost", "the readiness probe, and"],
+        "wrong-port" | "policy-blocks" | "packet-loss" => &["have failed so far"],
+        "broken-release" => &["have failed so far", "the readiness probe, and"],
         // An application with room to spare takes it, which is a result too.
-        "traffic-spike" => &["Visitors lost", "It cost none"],
-        "cpu-throttled" => &["Visitors have lost", "Visitors lost", "It cost none"],
+        "traffic-spike" => &["requests failed.", "requests succeeded"],
+        "cpu-throttled" => &["have failed so far", "requests failed.", "requests succeeded"],
         "claim-pending" => &["unbound immediate PersistentVolumeClaims"],
         "volume-full" => &["No space left on device"],
         "emptydir-lost" => &["No such file or directory"],
         "claim-deleted" => &["has its old volume deleted"],
         "quota-full" | "quota-blocks-rollout" => &["exceeded quota"],
-        "master-down" | "leader-cut-off" | "quorum-lost" => &["kubectl could change nothing"],
+        "master-down" | "leader-cut-off" | "quorum-lost" => &["rejected writes"],
         "no-scheduler" => &["No scheduler was active"],
         "etcd-full" => &["NOSPACE"],
         "certificates-expired" => &["certificate has expired"],
         "node-down" | "disk-on-dead-node" | "kubelet-stopped" | "node-cut-off" | "rack-down"
         | "zone-down" => &["marked NotReady"],
-        "slow" => &["ms, where they took", "Visitors have lost"],
+        "slow" => &["ms, where they took", "have failed so far"],
         "drain" => &["is evicted.", "are evicted."],
         "disk-full" => &["DiskPressure"],
         other => panic!("{other} has no symptom in this test"),
@@ -73,15 +71,23 @@ fn break_and_repair<'f>(
             plan => plan.unwrap(),
         };
 
-        let mut rehearsal = Rehearsal::new(cluster, &plan);
-        match rehearsal.finish().map(|account| told(&account)) {
+        let broken = trial(cluster, &plan);
+        match broken.programme.only_account().map(told) {
             Ok(text) if symptoms(name).iter().any(|symptom| text.contains(symptom)) => {}
             other => wrong += &format!("{name} lacks its symptom: {other:?}\n"),
         }
 
-        rehearsal.undo();
-        let repaired = rehearsal.finish();
-        let unwell = diagnosis::unwell(rehearsal.cluster(), 10);
+        // An application that needs little CPU is not slowed down by a limit.
+        let may_lack_effect = name == "cpu-throttled" && !std::ptr::eq(cluster, lab());
+        let missing = broken.programme.only_account().ok().and_then(|it| it.missing_symptom);
+        if missing.is_some() && !may_lack_effect {
+            wrong += &format!("{name} has no effect: {missing:?}\n");
+        }
+
+        let has_repair = !plan.failure.undo.is_empty() && broken.programme.only_account().is_ok();
+        let end = if has_repair { repaired(cluster, &plan, &broken) } else { broken };
+        let (repaired, unwell) =
+            (end.programme.only_account(), diagnosis::unwell(end.cluster(), 10));
         let is_healthy = match &repaired {
             // No command brings deleted data back, so the application may answer with errors.
             Ok(_) if name == "claim-deleted" => {
@@ -91,8 +97,7 @@ fn break_and_repair<'f>(
             Err(_) => false,
         };
         if !is_healthy {
-            wrong +=
-                &format!("{name} is not undone: {unwell:?} {:?}\n", repaired.map(|it| told(&it)));
+            wrong += &format!("{name} is not undone: {unwell:?} {:?}\n", repaired.map(told));
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
@@ -195,6 +200,7 @@ fn every_failure_has_its_texts_its_lesson_and_its_row_in_the_manual() {
                 .any(|(file, _)| *file == format!("scenarios/{it}.yaml"))),
             "{name}"
         );
+        assert!(failure.symptom.is_some(), "{name}");
         assert!(failure::unknown_variables(failure).is_empty(), "{name}");
         assert!(manual.contains(&format!("`{name}`")), "{name}");
     }

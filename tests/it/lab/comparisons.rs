@@ -4,23 +4,23 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Comparison, Effect, Rehearsal, production};
+use podlab_lab::{Comparison, Effect, production};
 use podlab_scenario::failure::{self, Failure, Plan, Script, Starter};
 use podlab_scenario::incident::{Application, Stage};
 use podlab_scenario::{Language, Run, catalog};
 
-use super::{kiosk, lab, open, plan};
+use super::{kiosk, lab, open, plan, rehearse, trial};
 use crate::harness::{slow, sweep};
 
 fn compare(cluster: &Cluster, plan: Arc<Plan>) -> Comparison {
-    let baseline = Rehearsal::new(cluster, &plan).finish().unwrap().outcome;
+    let baseline = rehearse(cluster, &plan).outcome;
     Comparison::new(catalog::lab().unwrap(), cluster, plan, baseline).finish()
 }
 
 /// `None` for a row that could not be tried.
 fn effects(comparison: &Comparison) -> Vec<Option<Effect>> {
-    let rows = comparison.alternatives.iter().map(|it| it.series.outcomes());
-    rows.map(|outcomes| Some(comparison.effect(outcomes?))).collect()
+    let rows = comparison.alternatives.iter().map(|it| it.row.outcomes());
+    rows.map(|outcomes| Some(comparison.scale().effect(outcomes?))).collect()
 }
 
 fn lab_with_seed(seed: u64) -> Cluster {
@@ -55,8 +55,7 @@ fn in_the_lab_each_protection_helps_or_does_not_as_its_text_says() {
 
         for (alternative, effect) in comparison.alternatives.iter().zip(effects(&comparison)) {
             let title = plan.fill(alternative.protection.title.get(Language::English));
-            let effect =
-                effect.unwrap_or_else(|| panic!("{name}: {:?}", alternative.series.result));
+            let effect = effect.unwrap_or_else(|| panic!("{name}: {:?}", alternative.row.result()));
             table += &format!("{name:21} {:7} {title}\n", format!("{effect:?}"));
         }
     }
@@ -105,13 +104,12 @@ fn a_failure_that_does_nothing_has_no_moment_and_no_cost_in_any_application() {
     let nothing: Failure = serde_json::from_value(nothing).unwrap();
 
     for sound in applications().chain([lab().clone()]) {
-        let mut pending = Rehearsal::new(&sound, &plan("pending-selector", &sound).unwrap());
-        pending.finish().unwrap();
+        let pending = trial(&sound, &plan("pending-selector", &sound).unwrap());
 
         // A workload whose rollout is still stuck is not called recovered.
         for (cluster, recovery) in [(&sound, Some(SimDuration::ZERO)), (pending.cluster(), None)] {
             let plan = Arc::new(Plan::new(&nothing, cluster, None).unwrap());
-            let account = Rehearsal::new(cluster, &plan).finish().unwrap();
+            let account = rehearse(cluster, &plan);
             let outcome = account.outcome;
             assert_eq!(account.lines, []);
             assert_eq!((outcome.requests_lost.own, outcome.recovered_after), (0, recovery));
@@ -159,17 +157,18 @@ fn the_best_protection_helps_when_it_is_really_applied() {
     let mut applied = 0;
     for cluster in applications().chain([lab().clone()]) {
         let first = plan("sigterm", &cluster).unwrap();
-        let mut cluster = production::with_visitors(&cluster, &first.site, None);
+        let mut cluster = production::with_visitors(&cluster, None, None);
         let comparison = compare(&cluster, Arc::clone(&first));
-        let Some(best) = comparison.best() else { continue };
+        let Some((best, _)) = comparison.best() else { continue };
 
-        let script = Script::to_protect(&first, &best.protection.run);
+        let script = Script::to_protect(&first, &best.run);
         cluster.submit(script.into_input(&cluster, Starter::Learner));
         let cluster = later(&cluster, 120_000);
         let again = Arc::new(first.again(&cluster).unwrap());
-        let outcome = Rehearsal::new(&cluster, &again).finish().unwrap().outcome;
+        let outcome = rehearse(&cluster, &again).outcome;
 
-        assert!(comparison.range(&[outcome]).most < comparison.range(comparison.reference()).least);
+        let scale = comparison.scale();
+        assert!(scale.range(&[outcome]).most < scale.range(scale.reference).least);
         applied += 1;
     }
     assert!(applied >= 3, "{applied}");

@@ -31,13 +31,59 @@ pub(super) fn experiment(spec: &str) -> String {
     )
 }
 
+/// An experiment with these lines in its `spec`, and these manifests.
+pub(super) fn experiment_with(spec: &str, manifests: &[String]) -> String {
+    experiment(spec).replace(WEB, &manifests.join("---\n"))
+}
+
+/// A Deployment with one replica. The fields of its container and its Pod are in YAML's flow style.
+pub(super) fn deployment(name: &str, container: &str, pod: &str) -> String {
+    format!(
+        "apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: {name}}}
+spec:
+  selector: {{matchLabels: {{app: {name}}}}}
+  template:
+    metadata: {{labels: {{app: {name}}}}}
+    spec: {{containers: [{{name: main, {container}}}], {pod}}}
+"
+    )
+}
+
+pub(super) fn service(name: &str, kind: &str, port: u16) -> String {
+    let spec = format!("{{type: {kind}, selector: {{app: {name}}}, ports: [{{port: {port}}}]}}");
+    format!("{{apiVersion: v1, kind: Service, metadata: {{name: {name}}}, spec: {spec}}}\n")
+}
+
+/// `front` gets requests from outside and calls `back`. Nothing calls `mailer`.
+pub(super) fn three_workloads(spec: &str) -> String {
+    let container = |name| format!("image: 'corp/{name}:2', ports: [{{containerPort: 9000}}]");
+    let calls = ", env: [{name: BACK, value: 'http://back:9000'}]";
+    experiment_with(
+        spec,
+        &[
+            deployment("front", &(container("front") + calls), ""),
+            service("front", "NodePort", 9000),
+            deployment("back", &container("back"), ""),
+            service("back", "ClusterIP", 9000),
+            deployment("mailer", "image: 'corp/mailer:2'", ""),
+        ],
+    )
+}
+
+/// The exit code, and the last line of the JSON.
+pub(super) fn report(text: &str, options: &str) -> (i32, Value) {
+    let (code, output) = run(text, &format!("-o json {options}"));
+    (code, output.lines().rfind(|line| line.starts_with('{')).expect(&output).parse().unwrap())
+}
+
 pub(super) fn run(text: &str, options: &str) -> (i32, String) {
     podlab(folder_with("day.yaml", text).path(), format!("run day.yaml {options}").trim_end())
 }
 
 pub(super) fn failures(text: &str) -> (i32, Vec<Value>) {
-    let (code, output) = run(text, "-o json");
-    let last: Value = serde_json::from_str(output.lines().last().unwrap()).expect(&output);
+    let (code, last) = report(text, "");
     (code, last["failures"].as_array().unwrap().clone())
 }
 
@@ -147,7 +193,7 @@ fn a_cost_that_was_not_measured_meets_no_expectation() {
         (
             "timeline: [{at: 1s, break: wrong-port, for: 20s}, {at: 5s, break: sigterm, expect: {requestsLost: 0}}]",
             "",
-            "something else did the same",
+            "another failure had the same",
         ),
         (
             "timeline: [{at: 1m, break: sigterm, expect: {recovered: true}}]",
@@ -401,6 +447,6 @@ fn the_handout_has_the_failures_and_only_the_teachers_has_the_report() {
             podlab(folder.path(), &format!("handout pod-shutdown -o page.html{option}"));
         let page = std::fs::read_to_string(folder.path().join("page.html")).expect(&output);
         assert!(code == 0 && page.matches("A Pod gets SIGTERM").count() == 3, "{page}");
-        assert_eq!(page.contains("SIGKILL after 20 s"), has_report);
+        assert_eq!(page.contains("SIGKILL after 20s"), has_report);
     }
 }

@@ -2,12 +2,14 @@
 
 mod accounts;
 mod assumptions;
+mod attribution;
 mod board;
 mod catalogue;
 mod command;
 mod comparisons;
 mod experiments;
 mod judge;
+mod one_engine;
 mod overlap;
 mod own_applications;
 mod pinned_json;
@@ -17,6 +19,7 @@ mod results;
 mod selection;
 mod shop;
 mod traffic_spike;
+mod verdicts;
 mod warnings;
 
 use std::sync::{Arc, LazyLock};
@@ -24,7 +27,8 @@ use std::sync::{Arc, LazyLock};
 use podlab_app::lab::report::Report;
 use podlab_app::locale::Locale;
 use podlab_cluster::Cluster;
-use podlab_lab::Account;
+use podlab_engine::SimDuration;
+use podlab_lab::{Account, Recipe, Trial};
 use podlab_model::{Meta, Pod};
 use podlab_scenario::failure::{self, Plan, PlanError};
 use podlab_scenario::{Language, Run, catalog};
@@ -71,6 +75,29 @@ fn plan_at(name: &str, cluster: &Cluster, target: &str) -> Arc<Plan> {
 fn plan(name: &str, cluster: &Cluster) -> Result<Arc<Plan>, PlanError> {
     let failure = failure::built_in().iter().find(|it| it.name == name).unwrap();
     Plan::new(failure, cluster, None).map(Arc::new)
+}
+
+/// Plays a failure in a copy of the cluster until its result is known. `lasts` has it repaired.
+fn play_failure(cluster: &Cluster, plan: &Arc<Plan>, lasts: Option<SimDuration>) -> Trial {
+    let recipe = Recipe::of_plan(LAB.scenario(), Arc::clone(plan), lasts);
+    recipe.brief(SimDuration::ZERO).start(cluster, SimDuration::ZERO).unwrap().finish()
+}
+
+fn trial(cluster: &Cluster, plan: &Arc<Plan>) -> Trial {
+    play_failure(cluster, plan, None)
+}
+
+fn account_in(trial: &Trial) -> &Account {
+    trial.programme.only_account().unwrap()
+}
+
+fn rehearse(cluster: &Cluster, plan: &Arc<Plan>) -> Account {
+    account_in(&trial(cluster, plan)).clone()
+}
+
+/// The failure of `broken` once more, with a repair at the instant at which that has ended.
+fn repaired(cluster: &Cluster, plan: &Arc<Plan>, broken: &Trial) -> Trial {
+    play_failure(cluster, plan, Some(account_in(broken).outcome.watched))
 }
 
 /// Without the first sentence, which is the failure's own and not an observation.

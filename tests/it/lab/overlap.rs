@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_lab::{Account, Comparison, Ending, LabError, Programme, Rehearsal};
+use podlab_lab::{Account, Comparison, Ending, LabError, Programme};
 use podlab_scenario::catalog;
 use podlab_scenario::failure::{self, Plan};
 
-use super::{kiosk, lab_run, naive_shop, open, play, told};
+use super::{account_in, kiosk, lab_run, naive_shop, open, play, rehearse, repaired, told, trial};
 use crate::harness::slow;
 
 /// Each failure, with the sentences that only it can cause.
@@ -16,7 +16,7 @@ const FAILURES: [(&str, &[&str]); 5] = [
     ("sigterm", &["SIGTERM"]),
     ("no-endpoints", &["selector", "matches no Pod"]),
     ("quota-full", &["exceeded quota", "resourcequota"]),
-    ("master-down", &["etcd", "NotReady", "lease", "could change nothing"]),
+    ("master-down", &["etcd", "NotReady", "lease", "rejected writes"]),
 ];
 
 fn plan(name: &str, cluster: &Cluster) -> Arc<Plan> {
@@ -33,7 +33,7 @@ fn after(name: &str) -> Cluster {
 }
 
 fn account(name: &str, cluster: &Cluster) -> Account {
-    Rehearsal::new(cluster, &plan(name, cluster)).finish().unwrap()
+    rehearse(cluster, &plan(name, cluster))
 }
 
 fn nothing_is_inherited_from(first: &str) {
@@ -70,14 +70,13 @@ fn nothing_is_inherited_from(first: &str) {
 
         // Its cure brings back the cluster as the first failure has left it.
         if outcome.recovered_after.is_none() {
-            let mut rehearsal = Rehearsal::new(&broken, &plan(second, &broken));
-            rehearsal.finish().unwrap();
-            rehearsal.undo();
-            let cured = rehearsal.finish().unwrap();
+            let plan = plan(second, &broken);
+            let end = repaired(&broken, &plan, &trial(&broken, &plan));
+            let cured = account_in(&end);
             assert!(
                 matches!(cured.ending(), Some(Ending::Recovered { .. })),
                 "{context}{}",
-                told(&cured)
+                told(cured)
             );
         }
     }
@@ -139,7 +138,10 @@ fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
 
     assert!(!comparison.alternatives.is_empty());
     for alternative in comparison.alternatives {
-        assert_eq!(alternative.series.result, Some(Err(LabError::BrokenBefore("web".into()))));
+        assert_eq!(
+            alternative.row.result().unwrap().err(),
+            Some(&LabError::BrokenBefore("web".into()))
+        );
     }
 }
 
@@ -154,8 +156,8 @@ fn an_account_mentions_what_later_failures_lose_and_is_otherwise_the_same() {
     assert_eq!(
         first_of(", {at: 5s, break: no-endpoints, for: 5s}, {at: 6s, break: sigterm}"),
         first_of("").replace(
-            "It cost none of the visitors' 302 requests.",
-            "Meanwhile visitors lost 50 more, for which something else is charged."
+            "All 302 requests succeeded.",
+            "Failed requests with another cause in the same period: 50."
         )
     );
 }

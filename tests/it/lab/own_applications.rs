@@ -105,7 +105,7 @@ fn the_strategy_recreate_is_named_and_a_symptom_that_does_not_appear_is_the_resu
     // With this, the shell is not PID 1 and ends on the signal.
     let site = site.replace("{containers:", "{shareProcessNamespace: true, containers:");
     let output = broken("sigterm-ignored --from", &site);
-    assert!(output.contains("The symptom did not appear"), "{output}");
+    assert!(output.contains("The failure had no effect"), "{output}");
 }
 
 #[slow]
@@ -176,7 +176,7 @@ fn with_two_servers(command: &str, spec: &str, arguments: &str) -> String {
 #[test]
 fn a_protection_that_ends_a_small_loss_is_not_called_useless() {
     let text = with_two_servers("exec nginx -g 'daemon off;'", "{}", "break sigterm --in a.yaml");
-    assert!(text.contains("no request was lost, but so few"), "{text}");
+    assert!(text.contains("no request failed, but so few"), "{text}");
 }
 
 #[slow]
@@ -230,7 +230,7 @@ fn the_protections_against_a_dead_node_are_those_of_the_workload_that_it_hits_ha
     let shop = deployment("shop", "replicas: 1", "image: nginx")
         .replace("{containers:", "{nodeSelector: {kubernetes.io/hostname: node-2}, containers:");
     let output = broken("node-down node/node-2 --from", &format!("{api}---\n{shop}"));
-    assert!(output.contains(", shop alone"), "{output}");
+    assert!(output.contains("change only shop"), "{output}");
 }
 
 #[slow]

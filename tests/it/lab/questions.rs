@@ -52,7 +52,7 @@ fn a_delay_is_a_result_although_no_request_is_lost() {
         &[
             "requests take 42",
             "are fast again",
-            "slow for 30 s",
+            "slow for 30s",
             "at most 300 ms, but measured 42",
             "1 of 3",
         ],
@@ -84,7 +84,7 @@ fn added_nodes_are_like_the_first_and_take_the_pods_that_were_pending() {
     tells(
         &experiment(spec),
         0,
-        &["stays Pending", "node-2 joins the cluster", "all served again", "All 3"],
+        &["stays Pending", "node-2 joins the cluster", "succeed again", "All 3"],
     );
 }
 
@@ -131,7 +131,7 @@ fn a_variant_stands_beside_the_file_and_does_not_decide_the_exit_code() {
     tells(
         &experiment(&spec),
         1,
-        &["as it is careful", "requestsLost at most 0 missed met", "0 of 1 1 of 1"],
+        &["baseline careful", "requestsLost at most 0 missed met", "0 of 1 1 of 1"],
     );
 
     let output = run(&experiment(&spec), "-o json").1;

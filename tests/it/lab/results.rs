@@ -7,10 +7,10 @@ use super::command::folder_with;
 use super::experiments::{experiment, failures, run};
 use crate::harness::{isolated, podlab, program, slow};
 
-/// Requires the exit code, and the phrases in this order. Returns the output in one line.
+/// Requires the exit code, and the phrases in this order in the full report. Returns the output in one line.
 #[track_caller]
 pub(super) fn tells(text: &str, code: i32, phrases: &[&str]) -> String {
-    let (own_code, output) = run(text, "");
+    let (own_code, output) = run(text, "--verbose");
     assert_eq!(own_code, code, "{output}");
 
     let line = Vec::from_iter(output.split_whitespace()).join(" ");
@@ -78,7 +78,7 @@ fn a_release_that_crashes_after_forty_seconds_is_charged_with_that() {
     tells(
         &case("late-harm-is-not-told"),
         1,
-        &["0:48", "code 124", "Visitors have lost", "not recovered"],
+        &["0:48", "code 124", "have failed so far", "not recovered"],
     );
 }
 
@@ -152,9 +152,9 @@ fn what_was_blocked_or_has_matched_nothing_meets_only_the_expectation_of_that() 
     for (object, deed, more, code, phrase) in [
         (quota, "break: rollout", "", 1, "never finished"),
         (quota, "run: [kubectl rollout restart deploy/web]", "", 1, "never finished"),
-        (quota, "break: rollout", "recovered: false", 0, "are met"),
+        (quota, "break: rollout", "recovered: false", 0, "passed"),
         (budget, "break: drain", "", 1, "never finished"),
-        (budget, "break: drain", "checkFailed: true", 0, "are met"),
+        (budget, "break: drain", "checkFailed: true", 0, "passed"),
         ("", "run: [kubectl delete pod -l app=wbe]", "", 1, "changed nothing"),
         (fat, "fault: {kind: Cordon, node: node-1}", "", 1, "no ready Pod since the start"),
     ] {
@@ -210,7 +210,7 @@ fn the_report_fits_its_columns_in_ascii_also_with_many_pods_and_long_names() {
         let report = output.lines().skip_while(|it| !it.is_empty());
         let widths =
             report.filter(|it| !it.contains("$ ") && !it.contains("podlab ")).map(str::len);
-        assert!(output.is_ascii() && output.contains("16 Pods of"), "{output}");
+        assert!(output.is_ascii() && output.contains("16 the-front"), "{output}");
         assert_eq!(widths.max(), Some(columns), "{output}");
     }
 }
@@ -242,7 +242,7 @@ fn a_sidecar_is_told_to_stop_after_the_main_container_has_exited() {
 #[slow]
 #[test]
 fn a_sigkill_that_comes_after_the_grace_period_is_explained() {
-    tells(&case("hook-uses-the-grace-period"), 0, &["0:08", "SIGKILL", "leaves at least 2 s"]);
+    tells(&case("hook-uses-the-grace-period"), 0, &["0:08", "SIGKILL", "leaves at least 2s"]);
 }
 
 #[slow]
@@ -255,7 +255,7 @@ fn a_dead_registry_is_not_called_harmless_when_a_deleted_pod_waits_for_it() {
   - {{at: 1s, fault: {{kind: RegistryDown}}, {repair} expect: {{requestsLost: 0}}}}
   - {{at: 5s, break: sigterm, target: web, count: 100%}}"
         );
-        tells(&experiment(&spec), 1, &["something else did the same harm", "ImagePullBackOff"]);
+        tells(&experiment(&spec), 1, &["another failure had the same impact", "ImagePullBackOff"]);
     }
 }
 

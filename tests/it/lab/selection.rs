@@ -1,12 +1,15 @@
 //! A failure hits the selected object and no sibling, also when it is planned again, and failures add up.
 
 use podlab_cluster::{Cluster, ComponentName, ControlPlaneProblem};
-use podlab_lab::{Comparison, Effect, Rehearsal};
+use podlab_lab::{Comparison, Effect};
 use podlab_model::{Meta, Pod};
 use podlab_scenario::failure::{self, Need, Plan, PlanError, Purpose, Script, Starter, Target};
 use podlab_scenario::{Run, catalog};
 
-use super::{kiosk, lab, lab_run, open, plan, plan_at, play, requests_failed, told, web_pods};
+use super::{
+    account_in, kiosk, lab, lab_run, open, plan, plan_at, play, rehearse, repaired,
+    requests_failed, told, trial, web_pods,
+};
 use crate::harness::slow;
 
 fn name_of(pod: &Pod) -> String {
@@ -86,14 +89,13 @@ fn not_ready_works_with_any_probe_in_any_image_and_says_why() {
             cluster.count::<Pod>(|pod| pod.metadata.namespace() == "town" && pod.is_ready()) == 1
         };
 
-        let mut rehearsal = Rehearsal::new(&cluster, &plan("not-ready", &cluster).unwrap());
-        let account = rehearsal.finish().unwrap();
-        assert!(!is_ready(rehearsal.cluster()) && account.outcome.requests_lost.own > 0, "{image}");
-        assert!(told(&account).contains("annotation podlab.dev/not-ready"), "{}", told(&account));
+        let plan = plan("not-ready", &cluster).unwrap();
+        let broken = trial(&cluster, &plan);
+        let account = account_in(&broken);
+        assert!(!is_ready(broken.cluster()) && account.outcome.requests_lost.own > 0, "{image}");
+        assert!(told(account).contains("annotation podlab.dev/not-ready"), "{}", told(account));
 
-        rehearsal.undo();
-        rehearsal.finish().unwrap();
-        assert!(is_ready(rehearsal.cluster()), "{image}");
+        assert!(is_ready(repaired(&cluster, &plan, &broken).cluster()), "{image}");
     }
 }
 
@@ -145,13 +147,17 @@ fn the_fixes_of_the_failures_that_the_lab_survives_help_a_smaller_cluster() {
 
     for name in ["api-server-down", "etcd-slow", "not-ready", "crash"] {
         let plan = plan(name, run.cluster()).unwrap();
-        let baseline = Rehearsal::new(run.cluster(), &plan).finish().unwrap().outcome;
+        let baseline = rehearse(run.cluster(), &plan).outcome;
         let comparison =
             Comparison::new(run.scenario().clone(), run.cluster(), plan, baseline).finish();
 
         assert!(!comparison.alternatives.is_empty(), "{name}");
         for fix in &comparison.alternatives {
-            assert_eq!(comparison.effect(fix.series.outcomes().unwrap()), Effect::Better, "{name}");
+            assert_eq!(
+                comparison.scale().effect(fix.row.outcomes().unwrap()),
+                Effect::Better,
+                "{name}"
+            );
         }
     }
 }
@@ -215,13 +221,10 @@ fn a_selected_service_is_slowed_down_in_all_its_pods_and_in_no_other() {
 #[test]
 fn claim_pending_for_a_selected_pvc_hits_its_workload_and_can_be_repaired() {
     let plan = plan_at("claim-pending", lab(), "default/persistentvolumeclaim/data-db-0");
-    let mut rehearsal = Rehearsal::new(lab(), &plan);
-    rehearsal.finish().unwrap();
-    assert_eq!(rehearsal.cluster().find_pod("db-0").unwrap().phase(), "Pending");
+    let broken = trial(lab(), &plan);
+    assert_eq!(broken.cluster().find_pod("db-0").unwrap().phase(), "Pending");
 
-    rehearsal.undo();
-    rehearsal.finish().unwrap();
-    assert!(rehearsal.cluster().find_pod("db-0").unwrap().is_ready());
+    assert!(repaired(lab(), &plan, &broken).cluster().find_pod("db-0").unwrap().is_ready());
 }
 
 #[test]

@@ -4,12 +4,14 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::{Comparison, Rehearsal};
+use podlab_lab::Comparison;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::{Script, Starter};
 use podlab_scenario::{Language, Run, catalog};
 
-use super::{lab, lab_run, naive_shop, open, plan, plan_at, play, requests_failed, web_pods};
+use super::{
+    lab, lab_run, naive_shop, open, plan, plan_at, play, rehearse, requests_failed, trial, web_pods,
+};
 use crate::harness::{slow, sweep};
 
 fn requests_sent(cluster: &Cluster) -> u64 {
@@ -84,9 +86,8 @@ fn failed_by_sigterm(cluster: &Cluster) -> Vec<u64> {
         later.run_until(later.now() + SimDuration::from_millis(437));
         for pod in web_pods(&later) {
             let sigterm = plan_at("sigterm", &later, &format!("pod/{}", pod.metadata.name()));
-            let mut rehearsal = Rehearsal::new(&later, &sigterm);
-            rehearsal.finish().unwrap();
-            failed.push(requests_failed(rehearsal.cluster()) - requests_failed(&later));
+            failed
+                .push(requests_failed(trial(&later, &sigterm).cluster()) - requests_failed(&later));
         }
     }
     assert_eq!(failed.len(), 2 * sweep(6, 40));
@@ -100,10 +101,10 @@ fn sigterm_always_fails_requests_and_never_does_with_its_best_fix() {
     assert!(!failed.contains(&0), "{failed:?}");
 
     let sigterm = plan("sigterm", lab()).unwrap();
-    let baseline = Rehearsal::new(lab(), &sigterm).finish().unwrap().outcome;
+    let baseline = rehearse(lab(), &sigterm).outcome;
     let comparison =
         Comparison::new(catalog::lab().unwrap(), lab(), Arc::clone(&sigterm), baseline).finish();
-    let best = &comparison.best().unwrap().protection;
+    let (best, _) = comparison.best().unwrap();
     assert!(best.title.get(Language::English).contains("preStop"));
 
     let mut fixed = lab().clone();
@@ -115,8 +116,7 @@ fn sigterm_always_fails_requests_and_never_does_with_its_best_fix() {
 
 #[test]
 fn the_file_of_an_empty_dir_is_looked_for_in_the_replacement_and_not_in_a_sibling() {
-    let mut rehearsal = Rehearsal::new(lab(), &plan("emptydir-lost", lab()).unwrap());
-    rehearsal.finish().unwrap();
+    let rehearsal = trial(lab(), &plan("emptydir-lost", lab()).unwrap());
 
     let pods = web_pods(rehearsal.cluster());
     let newest = pods.iter().max_by_key(|pod| pod.metadata.created_at()).unwrap();

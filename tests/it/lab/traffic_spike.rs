@@ -1,9 +1,8 @@
 //! The crowd of `traffic-spike` does not march in step with the visitors.
 
 use podlab_engine::SimDuration;
-use podlab_lab::Rehearsal;
 
-use super::{naive_shop, plan};
+use super::{naive_shop, plan, rehearse};
 use crate::harness::slow;
 
 #[slow]
@@ -14,7 +13,7 @@ fn four_in_ten_visitors_fail_whenever_the_crowd_comes() {
         let mut cluster = shop.cluster().clone();
         cluster.run_until(cluster.now() + SimDuration::from_millis(millis));
         let plan = plan("traffic-spike", &cluster).unwrap();
-        Rehearsal::new(&cluster, &plan).finish().unwrap().clients[0].lost
+        rehearse(&cluster, &plan).clients[0].lost
     });
     assert!(lost.iter().all(|of_600| (200..=300).contains(of_600)), "{lost:?}");
 }

@@ -19,6 +19,7 @@ export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) 
         {lanes.chart && <Chart chart={lanes.chart} cursor={lanes.cursor} keys={lanes.keys} onLook={look} />}
         {lanes.table && <Table {...lanes.table} />}
         <p>{lanes.ending.map(sentence)}</p>
+        {lanes.listing.length > 0 && <pre tabIndex={0}>{lanes.listing.join("\n")}</pre>}
       </div>
     </div>
   );

@@ -1,9 +1,12 @@
 //! Finds what would be lost with a Pod: the Pod itself, or the data of a database.
 
-use podlab_engine::SortedSet;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_explain::diagnosis::Subject;
-use podlab_model::{Kind, Meta};
-use podlab_scenario::failure::{UnkeptData, unkept_data, workload_of};
+use podlab_lab::Recipe;
+use podlab_model::{Kind, Meta, Pod};
+use podlab_scenario::failure::{
+    Break, UnkeptData, host_data_folder, is_database, unkept_data, workload_of,
+};
 
 use super::item::Item;
 use super::running::name_of;
@@ -27,11 +30,35 @@ pub(super) fn losses(folder: &AppliedFolder<'_>) -> Vec<Item> {
             items.push(item.saying([why.to_owned()]));
         }
         if let Some(data) = unkept_data(folder.run.cluster(), pod) {
-            let item = Item::warning(name, "data-not-kept", format!("{workload} {data:?}"));
+            let item = Item::warning(&name, "data-not-kept", format!("{workload} {data:?}"));
             items.push(item.saying(sentences(&data)));
+        } else if let Some(path) =
+            host_data_folder(pod).filter(|_| workload.kind != Kind::DaemonSet)
+        {
+            let why = format!(
+                "The data is in the hostPath volume {path}, which does not follow the Pod to another node. \
+                Use a PersistentVolumeClaim, or tie the Pod to its node."
+            );
+            let item = Item::warning(&name, "data-on-node", format!("{workload} uses {path}"));
+            items.push(item.saying([why]));
+        } else if is_database(pod) && is_killed_when_deleted(folder, pod) {
+            let why = "The database does not exit on its stop signal, so the kubelet kills it with SIGKILL, and \
+                writes that are not on disk yet are lost. If a shell starts it, put `exec` before its command.";
+            let item = Item::warning(&name, "database-killed", format!("{workload} is killed"));
+            items.push(item.saying([why.to_owned()]));
         }
     }
     items
+}
+
+/// Deletes the Pod in a copy of the cluster. One that is not running has its own item.
+fn is_killed_when_deleted(folder: &AppliedFolder<'_>, pod: &Pod) -> bool {
+    let target = format!("{}/pod/{}", pod.metadata.namespace(), pod.metadata.name());
+    let wanted = Break { failure: "sigterm".to_owned(), target: Some(target), ..Break::default() };
+    let recipe = Recipe::of_failure(folder.run.scenario(), wanted, None).brief(SimDuration::ZERO);
+    recipe.start(folder.run.cluster(), SimDuration::ZERO).is_ok_and(|trial| {
+        trial.finish().programme.recording().stops.iter().any(|stop| stop.was_killed)
+    })
 }
 
 fn sentences(UnkeptData { container, folder, lasting_mounts }: &UnkeptData) -> Vec<String> {

@@ -295,6 +295,7 @@ impl Run {
             events: true,
             suggest: false,
             strict: false,
+            verbose: false,
             report: Vec::new(),
             output: self.output,
         }

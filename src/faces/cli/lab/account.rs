@@ -9,15 +9,15 @@ use podlab_app::lab::chart::Chart;
 use podlab_app::lab::report::{self, Report};
 use podlab_app::lab::sections::Happening;
 use podlab_app::lab::time_chart::{Frame, Mark, TimeChart};
-use podlab_app::lab::words;
-use podlab_app::lab::{assumptions, report_file};
+use podlab_app::lab::{assumptions, headline, report_file, words};
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
-use podlab_cluster::{Cluster, stand_ins};
+use podlab_cluster::stand_ins;
+use podlab_engine::SimDuration;
 use podlab_lab::recording::{Period, Recording};
-use podlab_lab::{Account, Comparison, Effect, Outcome, Range, Rehearsal, Series, production};
+use podlab_lab::{Account, Comparison, Outcome, Range, Recipe, Series, production};
 use podlab_model::Kind;
-use podlab_scenario::failure::{self, Plan, Site, Survey, Target, find_object};
+use podlab_scenario::failure::{self, Plan, Target, find_object};
 
 use super::page::Page;
 use super::{Break, Stage, document, threads};
@@ -34,51 +34,50 @@ pub(super) fn print(
 ) -> Result<(), Failure> {
     let target = args.target.as_deref();
     let supplied = stage.supply(args, failure, locale)?;
-    let is_of_node = failure.target == Target::Node
-        && target
-            .is_none_or(|it| find_object(&stage.cluster, it).is_ok_and(|it| it.kind == Kind::Node));
-    let cluster = if is_of_node || matches!(failure.target, Target::Master | Target::Cluster) {
-        production::with_all_visitors(&stage.cluster, args.path.as_deref())
-    } else if failure.target == Target::Node {
-        let site = site_of(failure, &stage.cluster, target)?;
-        production::with_visitors_of_node(&stage.cluster, &site, args.path.as_deref())
-    } else {
-        let site = site_of(failure, &stage.cluster, target)?;
-        production::with_visitors(&stage.cluster, &site, args.path.as_deref())
-    };
+    let cluster = production::with_visitors(&stage.cluster, target, args.path.as_deref());
     let mut assumed = assumptions::sentences(locale, &cluster);
     assumed.extend(supplied);
 
+    // Its error says what the cluster lacks, and how to get it.
+    let mut plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
     let impossible =
         |error| Failure::input(format!("{} cannot be caused here: {error}", failure.name));
-    let mut plan = Arc::new(Plan::new(failure, &cluster, target).map_err(Failure::input)?);
-    let mut rehearsal = Rehearsal::new(&cluster, &plan).patient();
-    let mut account = rehearsal.finish().map_err(impossible)?;
+    let wanted = failure::Break {
+        failure: failure.name.clone(),
+        target: args.target.clone(),
+        ..Default::default()
+    };
+    let trial =
+        Recipe::of_failure(&stage.scenario, wanted, None).start(&cluster, SimDuration::ZERO);
+    let played = trial.map_err(impossible)?.finish().programme;
+    let (account, recording) = (played.only_account().map_err(impossible)?, played.recording());
+
+    let is_of_node = failure.target == Target::Node
+        && target
+            .is_none_or(|name| find_object(&cluster, name).is_ok_and(|key| key.kind == Kind::Node));
+    let mut baseline = account.outcome.clone();
     if is_of_node
         && stand_ins::assumed(&cluster).is_some()
-        && let Some(better) = production::for_worst_hit(failure, &cluster, &plan, &account.outcome)
+        && let Some(better) = production::for_worst_hit(failure, &cluster, &plan, &baseline)
     {
+        baseline.seconds_without_target = baseline.seconds_without_pod.own;
         plan = Arc::new(better);
-        rehearsal = Rehearsal::new(&cluster, &plan).patient();
-        account = rehearsal.finish().map_err(impossible)?;
     }
 
-    let recording = rehearsal.recording().expect("the failure has begun");
-    let comparison =
-        Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), account.outcome.clone());
+    let comparison = Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), baseline);
     let finish = |mut comparison: Comparison| {
         threads::for_each(comparison.open_series(), Series::finish)?;
         let page = report_file::of_failure(
             locale,
             &plan,
-            &account,
+            account,
             recording,
             &Chart::new(locale, &plan, &comparison),
         );
         args.write_report(page, &assumed, &stage.ways).map(|()| comparison)
     };
     if args.output == Format::Json {
-        let mut fields = compared(&plan, &account, &finish(comparison)?, locale);
+        let mut fields = compared(&plan, account, &finish(comparison)?, locale);
         fields["assumed"] = assumed.into();
         fields["lanes"] = document::lanes(recording, account.began_at, locale);
         return Ok(writeln!(out, "{fields}")?);
@@ -90,10 +89,13 @@ pub(super) fn print(
         page.assumptions(assumed.clone())?;
         page.gap()?;
     }
-    page.out.heading(words::title(locale, &plan.failure))?;
-    page.commands("  ", &plan.causes())?;
-    write_account(&plan, &account, recording, page)?;
-    if account.is_focus_unreached && cluster.loads().is_empty() && !plan.site.has_database() {
+    let title = words::title(locale, &plan.failure);
+    page.out.heading(match &plan.target {
+        Some(target) => format!("{title}: {}", words::target(target)),
+        None => title.to_owned(),
+    })?;
+    write_account(&plan, account, recording, args.verbose, page)?;
+    if account.unreached.is_some() && cluster.loads().is_empty() && !plan.site.has_database() {
         page.say("", Meaning::Text, &locale.text("lab-name-a-path"))?;
     }
     page.out.flush()?;
@@ -108,29 +110,15 @@ pub(super) fn print(
     Ok(())
 }
 
-/// A failure that needs visitors has no plan until they are there.
-fn site_of(
-    failure: &failure::Failure,
-    cluster: &Cluster,
-    target: Option<&str>,
-) -> Result<Site, Failure> {
-    if let Ok(plan) = Plan::new(failure, cluster, target) {
-        return Ok(plan.site);
-    }
-    let survey = Survey::named(cluster, target).map_err(Failure::input)?;
-    Ok(survey.first_with_service().cloned().unwrap_or_default())
-}
-
 fn write_comparison(chart: &Chart, page: &mut Page<'_, '_>) -> io::Result<()> {
     if !chart.is_needless {
         let lines = chart.lines(true);
-        page.gap()?;
         page.out.heading(&lines[0])?;
         for (line, bar) in lines[1..].iter().zip(&chart.bars) {
             page.out.line(bar.meaning, line.replace('█', page.symbols.pick("█", "#")))?;
         }
+        page.gap()?;
     }
-    page.gap()?;
     page.sentences("", chart.conclusion.as_slice())
 }
 
@@ -138,10 +126,20 @@ fn write_account(
     plan: &Plan,
     account: &Account,
     recording: &Recording,
+    is_verbose: bool,
     page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
     let (locale, zero) = (page.locale, account.began_at);
     let report = Report::new(locale, Some(plan), account);
+    if !is_verbose {
+        for paragraph in headline::of(locale, Some(plan), account, recording) {
+            page.paragraph("  ", &paragraph)?;
+        }
+    }
+    page.commands(
+        "  ",
+        &Vec::from_iter(plan.causes().iter().map(|command| recording.secrets.hide(command))),
+    )?;
     if let Some(earlier) = &report.earlier {
         page.say("  ", Meaning::Muted, earlier)?;
     }
@@ -153,41 +151,47 @@ fn write_account(
         marks,
         columns: page.columns,
     };
-    match TimeChart::new(locale, recording, &frame) {
-        Some(chart) => page.chart(&chart, &[&chart])?,
+    let chart = TimeChart::new(locale, recording, &frame);
+    match &chart {
+        Some(chart) => page.chart(chart, &[chart])?,
         None => page.gap()?,
     }
 
-    let lines = report::lines(locale, Some(plan), account, zero).into_iter();
-    page.happenings(&Vec::from_iter(lines.map(Happening::Fact)), zero)?;
-    page.gap()?;
-    page.sentences("", &report.result)?;
+    let mut lines = report::lines(locale, Some(plan), account, zero);
+    lines.retain(|line| is_verbose || !line.is_detail);
+    let has_lines = !lines.is_empty();
+    page.happenings(&Vec::from_iter(lines.into_iter().map(Happening::Fact)), zero)?;
+    if has_lines {
+        page.gap()?;
+    }
+    if is_verbose {
+        page.sentences("", &report.result)?;
+        page.gap()?;
+    }
 
-    if account.outcome.recovered_after.is_none() {
+    if account.outcome.recovered_after.is_none() && !plan.failure.undo.is_empty() {
         page.cure("", plan)?;
+        page.gap()?;
     }
     Ok(())
 }
 
 fn compared(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Locale) -> Value {
     let chart = Chart::new(locale, plan, comparison);
+    let scale = comparison.scale();
     let row = |mut fields: Value, outcomes: &[Outcome]| {
-        let Range { least, most } = comparison.range(outcomes);
+        let Range { least, most } = scale.range(outcomes);
         fields["range"] = json!({"least": least, "most": most});
-        document::with_costs(fields, &comparison.typical(outcomes))
+        document::with_costs(fields, &scale.typical(outcomes))
     };
 
     let mut alternatives = Vec::new();
     let mut not_tried = Vec::new();
     for (alternative, bar) in comparison.alternatives.iter().zip(&chart.bars[1..]) {
-        match alternative.series.result.as_ref().expect("the comparison is complete") {
+        match alternative.row.result().expect("the comparison is complete") {
             Ok(outcomes) => {
                 let commands = plan.commands(&alternative.protection.run);
-                let effect = match comparison.effect(outcomes) {
-                    Effect::Better => "better",
-                    Effect::Same => "same",
-                    Effect::Worse => "worse",
-                };
+                let effect = document::effect(scale.effect(outcomes));
                 let fields = json!({"title": bar.title, "commands": commands, "effect": effect});
                 alternatives.push(row(fields, outcomes));
             }
@@ -196,8 +200,8 @@ fn compared(plan: &Plan, account: &Account, comparison: &Comparison, locale: &Lo
     }
 
     let mut fields = document::account(Some(plan), account, locale);
-    fields["comparedBy"] = json!(comparison.cost());
-    fields["unchanged"] = row(json!({}), comparison.reference());
+    fields["comparedBy"] = json!(scale.cost);
+    fields["unchanged"] = row(json!({}), scale.reference);
     fields["conclusion"] = chart.conclusion.map(|it| it.text).into();
     fields["alternatives"] = alternatives.into();
     fields["notTried"] = not_tried.into();

@@ -9,9 +9,9 @@ use podlab_app::lab::words::{self, whole_seconds};
 use podlab_app::lab::{harms, standing, variants};
 use podlab_app::locale::Locale;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::recording::{self, LaneId, Phase, Recording, State, Subject, tell};
-use podlab_lab::variants::Column;
-use podlab_lab::{Account, Figure, Harm, HarmKind, Item, Outcome, Programme, Verdict};
+use podlab_lab::recording::{self, LaneId, Period, Phase, Recording, State, Subject, tell};
+use podlab_lab::variants::{Column, Variants};
+use podlab_lab::{Account, Effect, Figure, Harm, HarmKind, Item, Outcome, Programme, Verdict};
 use podlab_scenario::failure::Plan;
 use podlab_scenario::schedule::Deed;
 
@@ -45,7 +45,12 @@ pub(super) fn programme(programme: &Programme, is_solved: bool, locale: &Locale)
 }
 
 /// The file as it is, or one variant, with the costs of each of its runs.
-pub(super) fn column(column: &Column, played: &Programme, locale: &Locale) -> Value {
+pub(super) fn column(
+    column: &Column,
+    all: &Variants,
+    played: &Programme,
+    locale: &Locale,
+) -> Value {
     let costs = |account: Option<&Account>, mut fields: Value, verdicts: Vec<Verdict>| {
         fields["expectations"] = verdicts.iter().map(verdict).collect();
         let Some(Account { outcome, .. }) = account else { return fields };
@@ -53,7 +58,7 @@ pub(super) fn column(column: &Column, played: &Programme, locale: &Locale) -> Va
         fields["secondsWithoutPod"] = outcome.seconds_without_pod.own.into();
         fields
     };
-    let runs = column.runs().into_iter().flatten().map(|run| {
+    let runs = column.runs().iter().map(|run| {
         let entries = run.items.iter().map(|it| {
             let fields = json!({"atSeconds": it.cue.at.as_secs(), "error": it.error().map(ToString::to_string)});
             costs(it.account(), fields, it.verdicts())
@@ -63,8 +68,23 @@ pub(super) fn column(column: &Column, played: &Programme, locale: &Locale) -> Va
         json!({"met": is_met, "entries": Value::from_iter(entries), "total": total})
     });
 
-    let error = column.runs().err().map(|it| played.recording().secrets.hide(&it.to_string()));
-    json!({"name": variants::heading(locale, column), "suggested": column.is_suggested, "error": error, "runs": Value::from_iter(runs)})
+    let error = column.series.result().and_then(Result::err);
+    json!({
+        "name": variants::heading(locale, column),
+        "suggested": column.is_suggested,
+        "error": error.map(|error| played.recording().secrets.hide(&error.to_string())),
+        "runs": Value::from_iter(runs),
+        "effect": column.variant.as_ref().map(|_| effect(all.effect(column))),
+        "variant": column.variant.as_ref().filter(|_| column.is_suggested),
+    })
+}
+
+pub(super) fn effect(effect: Effect) -> &'static str {
+    match effect {
+        Effect::Better => "better",
+        Effect::Same => "same",
+        Effect::Worse => "worse",
+    }
 }
 
 /// What `podlab break -o json` prints, without the comparison, and with the entry's expectations.
@@ -141,6 +161,8 @@ pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
     fields["requestsSent"] = outcome.requests_sent.into();
     fields["requestsLost"] = outcome.requests_lost.own.into();
     fields["requestsLostAnyway"] = outcome.requests_lost.anyway.into();
+    fields["requestsLostInSetup"] = outcome.lost_in_setup.into();
+    fields["requestsLostInRepair"] = outcome.lost_in_repair.into();
     fields["latencyP99"] = outcome.latency_millis.into();
     fields["recovered"] = outcome.recovered_after.is_some().into();
     fields["secondsToRecover"] = outcome.recovered_after.map(whole_seconds).into();
@@ -164,12 +186,13 @@ fn harm(harm: &Harm) -> Value {
 
 pub(super) fn lanes(recording: &Recording, zero: SimTime, locale: &Locale) -> Value {
     let mut lines = podlab_engine::SortedMap::<LaneId, Vec<Value>>::new();
-    for own in &recording.lines {
+    let period = Period { from: zero, ..recording.period() };
+    for own in recording.lines_in(Period { to: SimTime::MAX, ..period }) {
         lines.entry(own.lane).or_default().extend(line(recording, own, zero, locale));
     }
 
     let lanes = recording.lanes().map(|(id, lane)| {
-        let stretches = lane.stretches(recording.period()).filter(|it| *it.state != State::Absent);
+        let stretches = lane.stretches(period).filter(|it| *it.state != State::Absent);
         let spans = stretches.map(|stretch| {
             let mut fields = state(stretch.state);
             fields["from"] = seconds(stretch.period.from.since(zero));
@@ -225,8 +248,8 @@ fn state(state: &State) -> Value {
         State::Absent => json!({}),
         State::Served { .. } => json!({"losing": null}),
         State::Losing { how, .. } => json!({"losing": how.name()}),
-        State::Endpoints { ready, is_misrouted, .. } => {
-            json!({"ready": ready, "misrouted": is_misrouted})
+        State::Endpoints { ready, is_misrouted, is_silent, .. } => {
+            json!({"ready": ready, "misrouted": is_misrouted, "silent": is_silent})
         }
         State::Replicas(it) => {
             json!({"ready": it.ready, "wanted": it.wanted, "rollingOut": it.open_rollouts > 0})
@@ -240,6 +263,7 @@ fn state(state: &State) -> Value {
             "restarts": pod.restarts,
             "node": pod.node,
             "off": pod.phase == Phase::Off,
+            "cutOff": pod.is_cut_off,
         }),
         State::Claim { phase, is_full } => json!({"status": phase, "full": is_full}),
         State::Quota { resource, used, hard, .. } => {

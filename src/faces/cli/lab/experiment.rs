@@ -8,14 +8,15 @@ use podlab_app::lab::report::Sentence;
 use podlab_app::lab::report_file::{self, junit};
 use podlab_app::lab::results::{self, Summary};
 use podlab_app::lab::sections::{self, Entry, Section};
-use podlab_app::lab::{assumptions, overview, variants};
+use podlab_app::lab::variants::Rows;
+use podlab_app::lab::{assumptions, closing, overview, variants};
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_lab::variants::{Column, Job, columns, jobs};
-use podlab_lab::{Item, Programme, Verdict, suggestions};
+use podlab_lab::variants::Variants;
+use podlab_lab::{Item, Programme, Series, Verdict, suggestions};
 use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::test::{Check, Report, check_lint};
 use podlab_scenario::{Language, Run, Scenario, lint, run};
@@ -87,23 +88,29 @@ pub(crate) fn run(
     }
 
     if is_text {
-        write_course(&programme, page)?;
-        table::write(&programme, page)?;
+        write_course(&programme, args.verbose, page)?;
+        if args.verbose || needs_table(&programme, locale) {
+            table::write(&programme, page)?;
+        }
         page.out.flush()?;
     }
-    let columns = compare(args, &programme, &start, locale)?;
+    let compared = compare(args, &programme, &start, locale)?;
 
     if is_text {
-        write_variants(args, &programme, &columns, page)?;
+        write_variants(args, &programme, compared.as_ref(), page)?;
         write_next_steps(args, &programme, page)?;
-        page.sentences("", &results::ending(locale, &programme))?;
+        let ending = if args.verbose { results::ending } else { results::brief_ending };
+        page.sentences("", &ending(locale, &programme))?;
         page.sentences("", conclusion.as_slice())?;
     } else {
         let mut fields = document::programme(&programme, code == 0, locale);
         fields["warnings"] = warnings.clone().into();
         fields["assumed"] = assumptions::sentences(locale, &start).into();
-        fields["variants"] =
-            columns.iter().map(|it| document::column(it, &programme, locale)).collect();
+        let columns =
+            compared.iter().flat_map(|all| all.columns.iter().map(move |column| (column, all)));
+        fields["variants"] = columns
+            .map(|(column, all)| document::column(column, all, &programme, locale))
+            .collect();
         writeln!(page.out, "{fields}")?;
     }
 
@@ -111,88 +118,97 @@ pub(crate) fn run(
         if report.is_junit {
             report.write(&junit::of(locale, &programme, &warnings, args.strict))?;
         } else {
-            let mut command = format!(
-                "podlab run {}{}",
-                place(args),
-                if args.suggest { " --suggest" } else { "" }
-            );
-            command.extend(args.strict.then_some(" --strict"));
-            command.extend(args.until.map(|span| format!(" --until {span}")));
-            report.write(
-                &report_file::of_experiment(locale, &programme, &start, &columns)
-                    .with_verdict(conclusion.clone())
-                    .into_file(Some(&command)),
-            )?;
+            let mut html =
+                report_file::of_experiment(locale, &programme, &start, compared.as_ref());
+            report_file::write_source(&programme, &mut html);
+            report.write(&html.with_verdict(conclusion.clone()).into_file(Some(&command(args))))?;
         }
         if is_text {
-            page.say(
-                "",
-                Meaning::Muted,
-                &locale.sentence("report-written", &[("file", &report.path.to_string_lossy())]),
-            )?;
+            let text =
+                locale.sentence("report-written", &[("file", &report.path.to_string_lossy())]);
+            page.say("", Meaning::Muted, &text)?;
         }
     }
     Ok(code)
 }
 
-/// Plays the variants on all cores. Without any, there is no column at all.
+/// With one entry, the table would only repeat its headline. An entry that has not begun has none.
+fn needs_table(programme: &Programme, locale: &Locale) -> bool {
+    // The headings and the total are rows too.
+    let rows = closing::rows(programme, locale);
+    rows.iter().filter(|row| !row.result.is_empty()).count() > 3
+        || !programme.items.iter().all(Item::has_begun)
+}
+
+/// The command that gives the same result again.
+fn command(args: &args::Run) -> String {
+    let mut command = format!("podlab run {}", place(args));
+    command.extend(args.suggest.then_some(" --suggest"));
+    command.extend(args.strict.then_some(" --strict"));
+    command.extend(args.until.map(|span| format!(" --until {span}")));
+    command
+}
+
+/// Plays the variants on all cores. `None` if there is nothing to compare.
 fn compare(
     args: &args::Run,
     played: &Programme,
     start: &Cluster,
     locale: &Locale,
-) -> io::Result<Vec<Column>> {
+) -> io::Result<Option<Variants>> {
     if !args.suggest && ScenarioSpec::of(&played.scenario).variants.is_empty() {
-        return Ok(Vec::new());
+        return Ok(None);
     }
     if played.whole.is_none() {
         warn("no variant is played, since no timeline has run to its end");
-        return Ok(Vec::new());
+        return Ok(None);
     }
 
-    let mut all = columns(played, start);
-    if args.suggest {
-        all.extend(suggestions::columns(played, start, &|plan, it| {
-            variants::name_of(locale, plan, it)
-        }));
+    let suggested =
+        if args.suggest { variants::suggested(locale, played, start) } else { Vec::new() };
+    let mut all = Variants::new(played, start, suggested);
+    if all.columns.len() == 1 {
+        return Ok(None);
     }
-    if all.len() == 1 {
-        all.clear();
-    }
-    threads::for_each(jobs(&all), Job::play)?;
-    Ok(all)
+    threads::for_each(all.open_series(), Series::finish)?;
+    all.combine();
+    all.open_series().for_each(Series::finish);
+    Ok(Some(all))
 }
 
 fn write_variants(
     args: &args::Run,
     played: &Programme,
-    columns: &[Column],
+    all: Option<&Variants>,
     page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
     let locale = page.locale;
-    if !columns.is_empty() {
-        page.out.heading(locale.text("variants-title"))?;
-        let table = variants::table(locale, played, &variants::set_ups(locale, columns));
-        for line in table.lines(page.columns, page.symbols.ellipsis()) {
-            if line.is_empty() { page.gap()? } else { page.parts(&line)? }
-        }
-        page.sentences("  ", &variants::notes(locale, played, columns))?;
+    if args.suggest && all.is_none_or(|all| all.columns.iter().all(|column| !column.is_suggested)) {
+        page.say("", Meaning::Text, &locale.text("variants-none"))?;
         page.gap()?;
     }
+    let Some(all) = all else { return Ok(()) };
 
-    if args.suggest {
-        let listing = variants::listing(played, columns.iter().filter(|it| it.is_suggested));
-        page.say(
-            "",
-            Meaning::Text,
-            &locale.text(if listing.is_empty() { "variants-none" } else { "variants-to-keep" }),
-        )?;
-        listing
-            .iter()
-            .try_for_each(|line| page.out.line(Meaning::Muted, format_args!("  {line}")))?;
-        page.gap()?;
+    let compared = variants::compared(
+        locale,
+        played,
+        all,
+        if args.verbose { Rows::All } else { Rows::Differing },
+    );
+    page.out.heading(locale.text("variants-title"))?;
+    for line in compared
+        .table
+        .iter()
+        .flat_map(|table| table.lines(page.columns, page.symbols.ellipsis()))
+        .collect::<Vec<_>>()
+    {
+        if line.is_empty() { page.gap()? } else { page.parts(&line)? }
     }
-    Ok(())
+    page.sentences("  ", &compared.notes)?;
+    for line in &compared.listing {
+        page.out.line(Meaning::Muted, format_args!("  {line}"))?;
+    }
+    page.gap()
 }
 
 /// The file and its seed, as a command takes them.
@@ -235,8 +251,12 @@ fn write_cluster(run: &Run, page: &mut Page<'_, '_>) -> io::Result<()> {
     page.out.flush()
 }
 
-/// The sections, and the chart of the whole run unless one of them has it already.
-fn write_course(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()> {
+/// The sections. A full report ends with the chart of the whole run, unless one of them has it already.
+fn write_course(
+    programme: &Programme,
+    is_verbose: bool,
+    page: &mut Page<'_, '_>,
+) -> io::Result<()> {
     let (locale, sections) = (page.locale, sections::of(programme));
     let charts =
         Vec::from_iter(sections.iter().map(|it| it.chart(locale, programme, page.columns)));
@@ -245,29 +265,59 @@ fn write_course(programme: &Programme, page: &mut Page<'_, '_>) -> io::Result<()
     // The first chart explains the signs of all.
     let mut unexplained = &drawn[..];
     for (section, chart) in sections.iter().zip(&charts) {
-        write_headings(programme, section, page)?;
+        let mut happenings = section.happenings(locale, programme);
+        if is_verbose {
+            write_headings(programme, section, page)?;
+        } else {
+            section.entries.iter().try_for_each(|entry| write_headline(programme, entry, page))?;
+            happenings.retain(|happening| !happening.is_detail());
+        }
         if let Some(chart) = chart {
             page.chart(chart, std::mem::take(&mut unexplained))?;
         }
 
-        let happenings = section.happenings(locale, programme);
         page.happenings(&happenings, programme.started_at)?;
         if !happenings.is_empty() {
             page.gap()?;
         }
-        for entry in &section.entries {
+        for entry in section.entries.iter().filter(|_| is_verbose) {
             write_result(programme, section, entry, page)?;
         }
     }
 
-    let whole = Section::whole(programme).chart(locale, programme, page.columns);
-    if let Some(chart) = whole
+    if is_verbose
         && drawn.len() > 1
+        && let Some(chart) = Section::whole(programme).chart(locale, programme, page.columns)
     {
         page.out.heading(locale.text("experiment-whole-run"))?;
         page.chart(&chart, &[&chart])?;
     }
     Ok(())
+}
+
+fn write_headline(
+    programme: &Programme,
+    entry: &Entry<'_>,
+    page: &mut Page<'_, '_>,
+) -> io::Result<()> {
+    let Entry { number: Some(number), item } = *entry else { return Ok(()) };
+    let (locale, head) = (page.locale, format!("{number}  "));
+    let title = format!("{head}{}", results::title_with_target(locale, programme, item));
+    page.out.heading(cut(&title, page.columns, page.symbols.ellipsis()))?;
+
+    let report = results::report(locale, programme, item);
+    let earlier = report.earlier.filter(|_| item.error().is_some());
+    let mut paragraphs =
+        Vec::from_iter(earlier.map(|text| vec![Sentence::new(text, Meaning::Muted)]));
+    paragraphs.extend(results::brief(locale, programme, item));
+    paragraphs.extend(report.wait.map(|wait| vec![Sentence::new(wait, Meaning::Busy)]));
+
+    let indent = " ".repeat(head.len());
+    paragraphs.iter().try_for_each(|sentences| page.paragraph(&indent, sentences))?;
+    for Sentence { text, meaning } in &report.verdicts {
+        page.say(&format!("{indent}{} ", page.symbols.symbol(*meaning)), *meaning, text)?;
+    }
+    page.gap()
 }
 
 fn write_headings(
@@ -336,7 +386,7 @@ fn write_next_steps(
     }
 
     let place = place(args);
-    let is_worth_it = !args.suggest && !suggestions::harmful(programme).is_empty();
+    let is_worth_it = !args.suggest && suggestions::are_worthwhile(programme);
     let help = is_worth_it
         .then(|| vec![locale.text("experiment-help"), format!("podlab run {place} --suggest")]);
     let watch = vec![locale.text("experiment-watch"), format!("podlab play {place}")];

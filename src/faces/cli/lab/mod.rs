@@ -22,8 +22,9 @@ use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
 use podlab_lab::{production, variant};
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{Need, Plan, PlanError, Survey};
-use podlab_scenario::{Language, Run, Scenario, assumptions, catalog, failure};
+use podlab_scenario::{Language, Run, Scenario, assumptions, catalog, failure, run};
 use podlab_session::quoted;
 
 use super::applied_folder::AppliedFolder;
@@ -67,6 +68,9 @@ pub(crate) struct Break {
     /// Also write the result as one page.
     #[arg(long, value_name = "FILE.html")]
     report: Option<PathBuf>,
+    /// Print every fact, also those that the chart shows.
+    #[arg(long, requires = "name")]
+    verbose: bool,
     /// For people or for programs.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
     output: Format,
@@ -241,8 +245,13 @@ impl Stage {
     ) -> Result<Self, Failure> {
         let Some(path) = &args.from else {
             let _progress = out.progress(Doing::Simulating(language))?;
-            let run = Run::open(Arc::clone(scenario), args.seed).map_err(Failure::input)?;
-            return Self::new(Arc::clone(scenario), run.cluster(), Vec::new());
+            // An experiment may begin its own timeline at once.
+            let cluster = if is_stepless(scenario) {
+                run::settled(scenario, args.seed)
+            } else {
+                Run::open(Arc::clone(scenario), args.seed).map(|run| run.cluster().clone())
+            };
+            return Self::new(Arc::clone(scenario), &cluster.map_err(Failure::input)?, Vec::new());
         };
 
         let locale = &Locale::new(language);

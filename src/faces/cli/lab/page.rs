@@ -77,6 +77,28 @@ impl<'p, 'w> Page<'p, 'w> {
         Ok(())
     }
 
+    /// The sentences as running text, each in its own colour.
+    pub(super) fn paragraph(&mut self, indent: &str, sentences: &[Sentence]) -> io::Result<()> {
+        let (room, mut used) = (self.columns - indent.len(), 0);
+        for Sentence { text, meaning } in sentences {
+            let text = text.replace('…', self.symbols.pick("…", "..."));
+            // What stands in the line already is wrapped along, as one word.
+            let filler = if used == 0 { String::new() } else { "x".repeat(used) + " " };
+            for (index, line) in wrap(&format!("{filler}{text}"), room).iter().enumerate() {
+                let line = line.trim_end();
+                if index > 0 {
+                    self.gap()?;
+                }
+                if index > 0 || used == 0 {
+                    write!(self.out, "{indent}")?;
+                }
+                self.out.paint(*meaning, if index == 0 { &line[used..] } else { line })?;
+                used = width(line);
+            }
+        }
+        if sentences.is_empty() { Ok(()) } else { self.gap() }
+    }
+
     pub(super) fn parts(&mut self, parts: &[Sentence]) -> io::Result<()> {
         if parts.iter().all(|part| part.text.trim().is_empty()) {
             return Ok(());

@@ -40,7 +40,7 @@ pub(super) fn print(
     let path = args.path.as_deref();
     let mut results = vec![None; workloads.len()];
     threads::for_each(workloads.iter().zip(&mut results), |(workload, row)| {
-        *row = Some(production::try_all(&stage.cluster, workload, path));
+        *row = Some(production::try_all(&stage.scenario, &stage.cluster, workload, path));
     })?;
     let rows = workloads.iter().zip(results.into_iter().flatten());
     let assumed = assumptions::sentences(locale, &stage.cluster);
@@ -70,7 +70,7 @@ pub(super) fn print(
         for result in &results {
             match result {
                 Ok(account) => {
-                    if account.is_focus_unreached {
+                    if account.unreached.is_some() {
                         notes.insert(locale.text("lab-all-unmeasured"));
                     }
                 }
@@ -135,7 +135,7 @@ fn cell(result: &Tried, locale: &Locale) -> Sentence {
                 let time = time(locale, SimDuration::from_secs(seconds));
                 worst = Some(locale.with("lab-all-down", &[("time", time.into())]));
             }
-            HarmKind::RequestsLost { count: lost } if !account.is_focus_unreached => {
+            HarmKind::RequestsLost { count: lost } if account.unreached.is_none() => {
                 worst = Some(locale.with("lab-all-lost", &[("lost", count(lost).into())]))
             }
             HarmKind::Lasts if harm.object.is_some() => {
@@ -153,7 +153,7 @@ fn cell(result: &Tried, locale: &Locale) -> Sentence {
     if !all.is_empty() {
         return Sentence { meaning: Meaning::Bad, text: all.join(", ") };
     }
-    let (meaning, id) = if account.is_focus_unreached || outcome.requests_lost.anyway > 0 {
+    let (meaning, id) = if account.unreached.is_some() || outcome.requests_lost.anyway > 0 {
         (Meaning::Warning, "experiment-not-measured")
     } else if outcome.requests_lost.value().is_ok() {
         (Meaning::Good, "lab-all-survives")

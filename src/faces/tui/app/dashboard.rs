@@ -1,7 +1,7 @@
 //! Connects the [dashboard](podlab_app::dashboard) to the app: its keys, its commands, and the work
 //! that it does between frames.
 
-use podlab_app::action::{Action, TimeCommand};
+use podlab_app::action::{Action, TimeCommand, View};
 use podlab_app::dashboard::actions::{self, Effect};
 use podlab_app::dashboard::fixes::{self, Next};
 use podlab_app::dashboard::scene::Scene;
@@ -36,10 +36,12 @@ pub(super) fn settle(ui: &mut Ui) {
         ui.stack.begin(active);
     }
 
-    if ui.stack.contains(ScreenName::Prevent) {
-        ui.in_session(|active| {
-            active.with_fixes(|fixes, lab, session| fixes.ask_for_variants(lab, session))
-        });
+    // The web app shows the variants beside the chart of an experiment.
+    let shows_chart = ui.preferences.page.is_some() && ui.stack.view() == View::Load;
+    if let Some(active) =
+        ui.active.as_mut().filter(|_| shows_chart || ui.stack.contains(ScreenName::Prevent))
+    {
+        active.with_fixes(|fixes, lab, session| fixes.ask_for_variants(lab, session, &ui.locale));
     }
 }
 
@@ -296,7 +298,7 @@ pub(crate) fn has_work(ui: &Ui) -> bool {
     let view = ui.active.as_ref().map(ActiveSession::view);
     view.is_some_and(|view| {
         let fixes = &view.dashboard.fixes;
-        fixes.is_wanted || is_shown(ui) && fixes.has_work(&view.lab)
+        fixes.is_wanted || fixes.is_running_variants() || is_shown(ui) && fixes.has_work(&view.lab)
     })
 }
 
@@ -305,9 +307,10 @@ pub(crate) fn work(ui: &mut Ui) {
         return;
     }
     let Some(active) = &mut ui.active else { return };
+    ui.is_dirty |= active.with_fixes(|fixes, _, _| fixes.poll_variants());
     if dashboard::is_shown(active) {
         ui.is_dirty |= active.with_fixes(|fixes, lab, _| fixes.work(lab));
-    } else {
+    } else if active.view().dashboard.fixes.is_wanted {
         // In the web app and the plain mode, the lab itself compares the fixes for its account.
         active.with_lab(|lab, session| lab.work(session));
     }

@@ -18,7 +18,11 @@ pub(super) fn watch_to_the_end(learner: &mut Learner) {
         finish_work(learner);
         let lab = &learner.app.ui.active.as_ref().unwrap().view().lab;
         if lab.programme().is_some_and(Programme::is_over) {
-            learner.press("tab tab wait:2s end");
+            learner.press("tab tab");
+            while crate::app::dashboard::has_work(&learner.app.ui) {
+                learner.app.tick(0);
+            }
+            learner.press("wait:2s end");
             return;
         }
         learner.press(">");
@@ -45,7 +49,8 @@ fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     shows(&mut learner, "2", &["A bad day at the shop"]);
     shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["A Pod gets SIGTERM"]);
     watch_to_the_end(&mut learner);
-    insta::assert_snapshot!("end-80x24", learner.screen());
+    assert!(learner.screen().contains("whenUnsatisfiable"), "a suggestion is shown as YAML");
+    insta::assert_snapshot!("end-80x24", learner.press("home"));
     assert!(learner.app.lesson_list().is_solved("pod-shutdown"));
 
     shows(&mut learner, "esc 'edit' enter wait:1s", &["# A deleted Pod gets SIGTERM"]);
@@ -113,7 +118,7 @@ fn an_edit_that_loses_no_request_is_said_to_be_one_run() {
         .press("'edit' enter wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
     let words = Vec::from_iter(learner.screen().split_whitespace().map(str::to_owned)).join(" ");
-    assert!(words.contains("lost 0 of") && words.contains("lucky"), "{words}");
+    assert!(words.contains("total, 0 of") && words.contains("single run"), "{words}");
 }
 
 #[test]
@@ -141,7 +146,7 @@ fn a_lesson_shows_the_results_of_its_timeline_beside_its_story() {
     let text = text.replace("  timeline:", "  steps: [{say: Watch this.}]\n  load: [{name: web, target: 'http://web', rate: 5}]\n  timeline:");
     let mut learner = Learner::of(load("lesson.yaml", &text).unwrap().into(), (140, 36));
     learner.wait(SimDuration::from_secs(300));
-    shows(&mut learner, "", &["Watch this.", "In all, visitors lost", "no-endpoints"]);
+    shows(&mut learner, "", &["Watch this.", "200 of 1,000 requests failed", "no-endpoints"]);
 }
 
 #[test]
@@ -193,7 +198,7 @@ fn an_experiment_announces_its_entries_and_keeps_every_result() {
 
     // `podlab run broken-service` prints the same figure.
     watch_to_the_end(&mut learner);
-    shows(&mut learner, "", &["Both expectations are met.", "no-endpoints", "201"]);
+    shows(&mut learner, "", &["Both expectations passed.", "no-endpoints", "201"]);
 }
 
 #[test]
@@ -202,7 +207,7 @@ fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
     learner.pass(14);
     learner.run("kubectl set selector service web app=web");
     learner.pass(12);
-    shows(&mut learner, "esc tab", &["You run kubectl set selector", "are all served again"]);
+    shows(&mut learner, "esc tab", &["You run kubectl set selector", "succeed again"]);
 
     learner.press("esc ctrl-z");
     learner.pass(8);

@@ -109,7 +109,7 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
 
     learner.press("? p");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "to recover.");
+    assert_says(&mut learner, "Recovery took");
     assert!(!learner.press("? x").contains("Repair:"));
 }
 
@@ -118,13 +118,13 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
     learner.press("? x down enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "Visitors lost");
+    assert_says(&mut learner, "requests failed.");
 
     learner.press("1 enter");
     assert_says(&mut learner, "+ lifecycle: + preStop:");
     learner.press("enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "It cost none of the");
+    assert_says(&mut learner, "requests succeeded.");
 
     learner.press("? l");
     assert_eq!(learner.session().scenario().name(), "zero-lost");
@@ -139,7 +139,7 @@ fn undoing_the_first_of_two_failures_leaves_neither() {
 
     learner.press("? x down enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "to recover.");
+    assert_says(&mut learner, "Recovery took");
     assert!(!learner.press("? x").contains("Repair:"));
 }
 
@@ -188,7 +188,7 @@ fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
         learner.press(key);
         skip_to_the_end(&mut learner);
         assert_says(&mut learner, remark);
-        assert_says(&mut learner, "s to recover.");
+        assert_says(&mut learner, "Recovery took");
         // Requests to the deleted Pod time out, but no command may.
         let told = pane(&mut learner).replace("the earlier ones has timed out", "");
         assert!(!told.contains("timed out"), "{}", learner.screen());

@@ -57,11 +57,11 @@ fn a_toleration_ends_the_wait_of_a_pending_pod() {
 #[test]
 fn a_hook_makes_sigterm_harmless_and_the_list_remembers_that() {
     let mut learner = protect("sigterm", 1, "Run 2: preStop.sleep.seconds: 10");
-    assert_says(&mut learner, "This time, no harm was measured.");
+    assert_says(&mut learner, "This time, no impact was measured.");
     assert!(!pane(&mut learner).contains("kubectl patch"), "{}", learner.screen());
 
     learner.press("? x");
-    assert_says(&mut learner, "A Pod gets SIGTERM no harm");
+    assert_says(&mut learner, "A Pod gets SIGTERM no impact");
 }
 
 #[test]

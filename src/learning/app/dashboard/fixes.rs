@@ -1,7 +1,7 @@
 //! Tests the fixes for the latest failure in the background, and applies the best with `9`.
 
-use podlab_lab::variants::{self, Column};
-use podlab_lab::{Comparison, Conclusion, Series};
+use podlab_lab::variants::Variants;
+use podlab_lab::{Comparison, Conclusion, Programme, Series};
 use podlab_scenario::failure::{Plan, Protection};
 use podlab_session::Session;
 use podlab_session::past::Past;
@@ -10,9 +10,11 @@ use super::duration;
 use super::episode::Episode;
 use super::scene::Scene;
 use crate::background::{Task, Work};
+use crate::lab::report::Sentence;
 use crate::lab::results;
 use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
-use crate::locale::LocaleExt;
+use crate::lab::variants::{self, Compared, Rows};
+use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
 
 #[derive(Default)]
@@ -23,35 +25,32 @@ pub struct Fixes {
     pub is_wanted: bool,
     /// The title of the fix that was applied last.
     pub applied: Option<String>,
-    variants: Variants,
+    variants: VariantRuns,
 }
 
-/// The variants in the file of an experiment. They run when the Prevent tab asks for them.
+/// The variants in the file of an experiment, and podlab's suggestions. They run when a view asks for them.
 #[derive(Default)]
-enum Variants {
+enum VariantRuns {
     #[default]
     NotAsked,
-    Running(Task<VariantRuns>),
-    Done(Vec<Column>),
-}
-
-struct VariantRuns {
-    columns: Vec<Column>,
-    played: usize,
+    Running(Task<Variants>),
+    Done(Variants),
 }
 
 impl Work for Series {
     fn advance(&mut self) -> bool {
         Self::advance(self, SIGNALS_PER_FRAME);
-        self.result.is_some()
+        self.is_over()
     }
 }
 
-impl Work for VariantRuns {
+impl Work for Variants {
     fn advance(&mut self) -> bool {
-        let Some(job) = variants::jobs(&self.columns).nth(self.played) else { return true };
-        job.play();
-        self.played += 1;
+        if self.open_series().next().is_none() {
+            self.combine();
+        }
+        let Some(series) = self.open_series().next() else { return true };
+        series.advance(SIGNALS_PER_FRAME);
         false
     }
 }
@@ -73,20 +72,24 @@ impl Fixes {
     pub fn has_work(&self, lab: &Lab) -> bool {
         let trouble = lab.follower.trouble().filter(|trouble| trouble.is_learners);
         let comparison = trouble.and_then(|trouble| trouble.comparison.as_ref());
-        self.is_wanted
-            || comparison.is_some_and(|comparison| !comparison.is_complete())
-            || matches!(self.variants, Variants::Running(_))
+        self.is_wanted || comparison.is_some_and(|comparison| !comparison.is_complete())
+    }
+
+    #[must_use]
+    pub fn is_running_variants(&self) -> bool {
+        matches!(self.variants, VariantRuns::Running(_))
+    }
+
+    /// Returns whether they have just ended.
+    pub fn poll_variants(&mut self) -> bool {
+        let VariantRuns::Running(task) = &mut self.variants else { return false };
+        let Some(variants) = task.poll() else { return false };
+        self.variants = VariantRuns::Done(variants);
+        true
     }
 
     /// Starts the next task, and collects a finished one. Returns whether a result has arrived.
     pub fn work(&mut self, lab: &mut Lab) -> bool {
-        if let Variants::Running(task) = &mut self.variants
-            && let Some(runs) = task.poll()
-        {
-            self.variants = Variants::Done(runs.columns);
-            return true;
-        }
-
         let number = lab.follower.trouble().filter(|it| it.is_learners).map(|it| it.number);
         let open = lab.follower.comparison_mut().and_then(|it| it.open_series().next());
         let Some((number, open)) = number.zip(open) else {
@@ -112,25 +115,38 @@ impl Fixes {
         (self.series, self.is_wanted) = (None, false);
     }
 
-    /// Starts to run the file's variants, once its own timeline has ended.
-    pub fn ask_for_variants(&mut self, lab: &Lab, session: &Session) {
-        if let (Variants::NotAsked, Some(played)) = (&self.variants, lab.programme())
-            && played.is_over()
-            && has_variants(session)
-        {
-            let columns = variants::columns(played, Past::at_arrival(session).cluster());
-            self.variants = Variants::Running(Task::start(VariantRuns { columns, played: 0 }));
+    /// Starts to run the variants and suggestions, once the file's own timeline has ended.
+    pub fn ask_for_variants(&mut self, lab: &Lab, session: &Session, locale: &Locale) {
+        let played =
+            lab.programme().filter(|played| played.whole.is_some() && !played.items.is_empty());
+        let (VariantRuns::NotAsked, Some(played)) = (&self.variants, played) else { return };
+
+        let start = Past::at_arrival(session);
+        let variants = Variants::new(
+            played,
+            start.cluster(),
+            variants::suggested(locale, played, start.cluster()),
+        );
+        self.variants = match variants.columns.len() {
+            1 => VariantRuns::Done(variants),
+            _ => VariantRuns::Running(Task::start(variants)),
+        };
+    }
+
+    pub(crate) fn variants(&self) -> Option<&Variants> {
+        let VariantRuns::Done(variants) = &self.variants else { return None };
+        Some(variants).filter(|variants| variants.columns.len() > 1)
+    }
+
+    /// `None` if there is nothing to compare.
+    pub(crate) fn compared(&self, locale: &Locale, played: &Programme) -> Option<Compared> {
+        if self.is_running_variants() {
+            let note = Sentence::new(locale.text("dashboard-running-variants"), Meaning::Muted);
+            return Some(Compared { notes: vec![note], ..Compared::default() });
         }
-    }
 
-    pub(super) fn variants(&self) -> Option<&[Column]> {
-        let Variants::Done(columns) = &self.variants else { return None };
-        Some(columns)
+        Some(variants::compared(locale, played, self.variants()?, Rows::Differing))
     }
-}
-
-pub(super) fn has_variants(session: &Session) -> bool {
-    !podlab_scenario::format::ScenarioSpec::of(session.scenario()).variants.is_empty()
 }
 
 /// The user's latest failure, if there are fixes to test for it.

@@ -12,6 +12,7 @@ use super::report::{Headline, with_impact};
 use super::scene::Scene;
 use super::{duration, fixes};
 use crate::lab::draft::{self, Mistake};
+use crate::lab::headline::{Aftermath, id_of_stop};
 use crate::lab::results;
 use crate::locale::LocaleExt;
 use crate::symbols::Meaning;
@@ -241,25 +242,11 @@ fn stopped(scene: &Scene<'_>, episode: &Episode<'_>, recording: &Recording) -> O
     let (subject, workload) = (&recording[stop.pod].subject, recording.workload_of(stop.pod)?);
 
     let facts = Vec::from_iter(facts_of(scene, subject, stop.since));
-    let has = |is_it: fn(&Fact) -> bool| facts.iter().any(|fact| is_it(fact));
-    let requests = episode.requests(scene);
-    let id = match (stop.was_killed, stop.code) {
-        (true, _)
-            if has(|it| matches!(it, Fact::SignalLost { .. } | Fact::SignalIgnored { .. })) =>
-        {
-            "dashboard-killed-ignored"
-        }
-        (true, _) => "dashboard-killed",
-        _ if requests.lost > 0 && had_no_ready_pod(scene, workload, episode.from) => {
-            "dashboard-stopped-last"
-        }
-        _ if requests.lost > 0 && has(|it| matches!(it, Fact::ExitedAtOnce { .. })) => {
-            "dashboard-stopped-early"
-        }
-        _ if has(|it| matches!(it, Fact::PreStop {})) => "dashboard-stopped-after-hook",
-        (_, 0) if stop.took >= SimDuration::from_secs(1) => "dashboard-stopped-cleanly",
-        _ => "dashboard-stopped",
+    let aftermath = Aftermath {
+        has_failed_requests: episode.requests(scene).lost > 0,
+        had_no_ready_pod: had_no_ready_pod(scene, workload, episode.from),
     };
+    let id = id_of_stop(stop, &facts, &aftermath);
     let values = [
         ("name", &*workload.name),
         ("time", &duration(stop.took)),

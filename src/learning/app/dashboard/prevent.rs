@@ -20,6 +20,8 @@ pub struct Prevent {
     /// About the timeline of an experiment.
     pub tables: Vec<Table>,
     pub notes: Vec<Sentence>,
+    /// The YAML that the last note refers to.
+    pub listing: Vec<String>,
 }
 
 /// The comparison of the user's latest failure, once it has started.
@@ -65,12 +67,12 @@ impl Prevent {
         if may_be_luck(scene.active, played) {
             self.notes.push(note("experiment-is-one-run"));
         }
+        self.notes.extend(results::ending(locale, played));
 
-        if let Some(columns) = view.dashboard.fixes.variants() {
-            self.tables.push(variants::table(locale, played, &variants::set_ups(locale, columns)));
-            self.notes.extend(variants::notes(locale, played, columns));
-        } else if fixes::has_variants(&scene.active.session) {
-            self.notes.push(note("dashboard-running-variants"));
+        if let Some(compared) = view.dashboard.fixes.compared(locale, played) {
+            self.tables.extend(compared.table);
+            self.notes.extend(compared.notes);
+            self.listing = compared.listing;
         }
 
         if let Some(before) = &view.lab.draft.last_run {
@@ -79,7 +81,6 @@ impl Prevent {
             self.tables.push(variants::table_of_totals(locale, &runs));
         }
         self.tables.extend(closing::table(played, locale));
-        self.notes.extend(results::ending(locale, played));
     }
 }
 

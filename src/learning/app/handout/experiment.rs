@@ -16,7 +16,7 @@ pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
     let locale = writer.context.locale;
     if writer.audience == Audience::Teacher {
         let played = Programme::finished(start.clone());
-        return report_file::of_experiment(locale, &played, start.cluster(), &[]).into_fragment();
+        return report_file::of_experiment(locale, &played, start.cluster(), None).into_fragment();
     }
 
     let programme = Programme::of(start.lesson(), start.cluster());

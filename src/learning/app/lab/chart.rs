@@ -44,20 +44,16 @@ impl Chart {
         let unchanged =
             if plan.repeat.is_some() { "lab-no-further-change" } else { "lab-unchanged" };
         let mut first = Bar::of(locale, locale.text(unchanged), comparison, None);
-        let mut measure = locale.text(measure(comparison.cost()));
-        if let Some(workload) = comparison.sole_workload() {
-            let values = [("measure", &*measure), ("name", &workload.name)];
-            measure = locale.sentence("lab-by-one-workload", &values);
-        }
+        let measure = locale.text(measure(comparison.scale().cost));
 
-        // These notes say why the first row differs from the account, unless the heading does.
-        let needs_note = first.note.is_empty() && comparison.sole_workload().is_none();
-        let own = comparison.range(std::slice::from_ref(&comparison.baseline)).most;
-        let Range { least, most } = comparison.range(comparison.reference());
+        // These notes say why the first row differs from the account.
+        let needs_note = first.note.is_empty();
+        let own = comparison.scale().range(std::slice::from_ref(&comparison.baseline)).most;
+        let Range { least, most } = comparison.scale().range(comparison.scale().reference);
         if needs_note && comparison.is_faster_than_account() {
             first.note = locale.text("lab-note-cached");
         } else if needs_note
-            && comparison.cost() == Cost::Requests
+            && comparison.scale().cost == Cost::Requests
             && !(least..=most).contains(&own)
         {
             first.note = locale.text("lab-note-other-instants");
@@ -65,7 +61,7 @@ impl Chart {
 
         let others = comparison.alternatives.iter().map(|alternative| {
             let title = plan.fill(locale.read(&alternative.protection.title));
-            let note = match &alternative.series.result {
+            let note = match alternative.row.result() {
                 Some(Ok(_)) => return Bar::of(locale, title, comparison, Some(alternative)),
                 Some(Err(error)) => {
                     locale.sentence("lab-note-impossible", &[("error", &error.to_string())])
@@ -77,15 +73,12 @@ impl Chart {
 
         let conclusion = comparison.conclusion();
         let mut last = conclusion.map(|it| conclude(locale, plan, it));
-        if let (Some(last), Some(workload)) = (&mut last, comparison.sole_workload()) {
-            let names = Vec::from_iter(comparison.neighbours().iter().map(|it| &*it.name));
-            let id = if names.is_empty() { "lab-end-alone" } else { "lab-end-neighbours" };
-            let others = names.join(&locale.text("end-separator"));
+        let neighbours = Vec::from_iter(comparison.neighbours().iter().map(|key| &*key.name));
+        if let (Some(last), Some(workload)) = (&mut last, comparison.protected_workload()) {
+            let id = if neighbours.is_empty() { "lab-end-alone" } else { "lab-end-neighbours" };
+            let others = neighbours.join(&locale.text("end-separator"));
             let values = [("first", &*last.text), ("name", &workload.name), ("others", &others)];
             last.text = locale.sentence(id, &values);
-            if !names.is_empty() && last.meaning == Meaning::Good {
-                last.meaning = Meaning::Warning;
-            }
         }
         Self {
             heading: locale.text("lab-same-with"),
@@ -132,25 +125,29 @@ impl Bar {
         comparison: &Comparison,
         alternative: Option<&Alternative>,
     ) -> Self {
-        let own = alternative.and_then(|it| it.series.outcomes());
-        let effect = own.map(|outcomes| comparison.effect(outcomes));
-        let is_same_size =
-            |it| comparison.effect_on_size(it) == Effect::Same && !comparison.ends_loss(it);
+        let own = alternative.and_then(|it| it.row.outcomes());
+        let effect = own.map(|outcomes| comparison.scale().effect(outcomes));
+        let is_same_size = |it| {
+            comparison.scale().effect_on_size(it) == Effect::Same
+                && !comparison.scale().ends_loss(it)
+        };
         if effect == Some(Effect::Same) && own.is_some_and(is_same_size) {
             return Self::without_figure(title, locale.text("lab-no-difference"));
         }
 
-        let outcomes = own.unwrap_or(comparison.reference());
-        let (range, typical) = (comparison.range(outcomes), comparison.typical(outcomes));
-        let longest = comparison.rows().map(|it| comparison.range(it).most).fold(1, u64::max);
+        let outcomes = own.unwrap_or(comparison.scale().reference);
+        let (range, typical) =
+            (comparison.scale().range(outcomes), comparison.scale().typical(outcomes));
+        let longest =
+            comparison.rows().map(|it| comparison.scale().range(it).most).fold(1, u64::max);
         Self {
             title,
-            figure: figure(locale, comparison.cost(), range, &typical),
+            figure: figure(locale, comparison.scale().cost, range, &typical),
             percent: (range.most * 100).div_ceil(longest).try_into().expect("none is longer"),
             note: note(locale, comparison, &typical, alternative.map(|it| &it.protection)),
             meaning: match effect {
                 Some(Effect::Better) => Meaning::Good,
-                Some(Effect::Same) if comparison.ends_loss(outcomes) => Meaning::Text,
+                Some(Effect::Same) if comparison.scale().ends_loss(outcomes) => Meaning::Text,
                 _ => Meaning::Bad,
             },
         }
@@ -204,7 +201,10 @@ fn note(
 ) -> String {
     let timed = |id, span| locale.sentence(id, &[("time", &time(locale, span))]);
     let lasts = outcome.recovered_after.is_none();
-    match comparison.cost() {
+    match comparison.scale().cost {
+        _ if outcome.has(&HarmKind::DataLost) && !comparison.baseline.has(&HarmKind::DataLost) => {
+            locale.text("brief-data-lost")
+        }
         Cost::Stopping if let Some(stop) = outcome.stop => {
             locale.with("lab-note-exit", &[("code", stop.code.into())])
         }

@@ -26,16 +26,32 @@ pub struct Row {
 /// The headings, the entries and the sums. None if there is nothing to tell.
 #[must_use]
 pub fn rows(programme: &Programme, locale: &Locale) -> Vec<Row> {
-    let mut rows = Vec::new();
+    let (mut rows, mut unexplained) = (Vec::new(), programme.unexplained_losses());
     for entry in sections::entries(programme) {
         let Some(number) = entry.number else { continue };
         let Summary { name, target, result, requests_lost, is_met } =
             Summary::of(locale, entry.item);
         let unknown = if entry.item.account().is_some() { UNKNOWN } else { "" };
         let lost = requests_lost.map_or(unknown.to_owned(), count);
+        let outcome = entry.item.account().map(|account| &account.outcome);
+        let [setup, repair] = outcome.map_or([0, 0], |own| [own.lost_in_setup, own.lost_in_repair]);
+        let rollout = |id, lost| {
+            (lost > 0).then(|| Row {
+                target: target.clone(),
+                result: locale.text(id),
+                lost: count(lost),
+                ..Row::default()
+            })
+        };
+        let (before, after) =
+            (rollout("experiment-setup", setup), rollout("experiment-repair", repair));
+
+        rows.extend(before);
         rows.push(Row { number: number.to_string(), name, target, result, lost, is_met });
+        rows.extend(after);
+        unexplained -= setup + repair;
     }
-    if let lost @ 1.. = programme.unexplained_losses() {
+    if let lost @ 1.. = unexplained {
         rows.push(Row {
             result: locale.text("experiment-unexplained"),
             lost: count(lost),

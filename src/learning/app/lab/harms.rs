@@ -65,11 +65,10 @@ fn text(locale: &Locale, prefix: &str, harm: &Harm) -> String {
         HarmKind::NoLeader { component, .. } => values
             .push(("name", words::who(locale, &Who::Other(Subject::Leader(*component))).into())),
         HarmKind::Stuck { pods, status, .. } => {
-            let status = if **status == *"Running" {
-                locale.text("lane-not-ready")
-            } else {
-                status.to_string()
-            };
+            let is_running = **status == *"Running";
+            values.push(("running", if is_running { "yes" } else { "no" }.into()));
+            let status =
+                if is_running { locale.text("lane-not-ready") } else { status.to_string() };
             values.extend([("count", (*pods).into()), ("status", status.into())]);
         }
         HarmKind::Slow { millis, .. } => values.push(("millis", count(*millis).into())),

@@ -10,7 +10,7 @@ use super::report::Sentence;
 use super::sections::Section;
 use super::table::Table;
 use super::time_chart::{Frame, Mark, Piece, TimeChart};
-use super::variants::{SetUp, table_of_totals};
+use super::variants::{Compared, SetUp, table_of_totals};
 use super::{account, closing, results};
 use crate::context::Context;
 use crate::state::preferences::Keyboard;
@@ -20,7 +20,7 @@ use crate::symbols::Meaning;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 pub struct Lanes {
     pub headline: Vec<Sentence>,
-    /// The run before the last edit, beside this one.
+    /// The variants and suggestions, or the run before the last edit beside this one.
     pub comparison: Option<Table>,
     pub chart: Option<TimeChart>,
     /// The cell of the instant that is looked at.
@@ -28,6 +28,8 @@ pub struct Lanes {
     pub keys: Vec<Piece>,
     pub table: Option<Table>,
     pub ending: Vec<Sentence>,
+    /// The suggestions that have helped, as YAML.
+    pub listing: Vec<String>,
 }
 
 enum Source<'a> {
@@ -110,12 +112,19 @@ impl Lanes {
         if !context.is_on_page() && context.active.is_some_and(|it| may_be_luck(it, programme)) {
             headline.push(Sentence::new(context.text("experiment-is-one-run"), Meaning::Muted));
         }
+
+        let mut ending = results::ending(locale, programme);
+        let fixes = context.active.map(|active| &active.view.dashboard.fixes);
+        let compared = fixes.and_then(|fixes| fixes.compared(locale, programme));
+        let Compared { table: variants, notes, listing } = compared.unwrap_or_default();
+        ending.extend(notes);
         Self {
             headline,
-            comparison,
+            comparison: variants.or(comparison),
             chart,
             table: closing::table(programme, locale),
-            ending: results::ending(locale, programme),
+            ending,
+            listing,
             ..Self::default()
         }
     }

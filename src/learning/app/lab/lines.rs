@@ -5,7 +5,7 @@ use podlab_lab::recording::{Repeats, Told, Tone, Who};
 use podlab_scenario::failure::{Plan, Target};
 
 use super::report::Sentence;
-use super::words;
+use super::{headline, words};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
 
@@ -19,6 +19,8 @@ pub struct Line {
     pub what: Sentence,
     /// How often it has happened again.
     pub repeats: Option<String>,
+    /// Whether only a full report has it, because the chart or the headline shows it too.
+    pub is_detail: bool,
 }
 
 impl Line {
@@ -45,6 +47,7 @@ impl Line {
             is_of_several: matches!(told.who, Who::Pods { .. } | Who::Nodes(_)),
             what,
             repeats,
+            is_detail: headline::is_shown_elsewhere(&told.fact),
         }
     }
 
@@ -56,6 +59,7 @@ impl Line {
             is_of_several: false,
             what: Sentence::new(text, meaning),
             repeats: None,
+            is_detail: false,
         }
     }
 
@@ -65,7 +69,7 @@ impl Line {
         let mut lines = Vec::new();
         let text = plan.fill(locale.read(&plan.failure.say));
         if following.iter().all(|line| line.sentence().text != text) {
-            lines.push(Self::plain(at, text, Meaning::Text));
+            lines.push(Self { is_detail: true, ..Self::plain(at, text, Meaning::Text) });
         }
         if let Some(victims) = plan.victims {
             let values = [("count", victims.count.into()), ("ready", victims.ready.into())];

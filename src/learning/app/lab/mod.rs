@@ -4,7 +4,7 @@
 //! |---|---|
 //! | [`words`] [`lines`] [`harms`] | names and times, the lines of a recording, and harms |
 //! | [`time_chart`] | the lanes of a recording on one time axis |
-//! | [`report`] [`chart`] | an account and a comparison in sentences and bars |
+//! | [`report`] [`headline`] [`chart`] | an account in full and in brief, and a comparison in bars |
 //! | [`overview`] [`sections`] [`results`] [`standing`] | an experiment in words: its cluster, its course, what each entry has cost, and its end |
 //! | [`table`] [`closing`] [`variants`] | tables: what the entries have cost, and the same in other set-ups |
 //! | [`report_file`] | all that as one HTML file, or as JUnit |
@@ -27,6 +27,7 @@ pub mod closing;
 pub mod dial;
 pub mod draft;
 pub mod harms;
+pub mod headline;
 pub mod lanes;
 pub mod lines;
 pub mod list;

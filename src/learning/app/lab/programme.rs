@@ -1,7 +1,6 @@
 //! The pane of an experiment: its entries, with the account of one of them unfolded.
 
 use podlab_lab::{Item, Programme};
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::schedule::Deed;
 
 use super::pane::{LabBlock, Offer, Pane, RowLook};
@@ -91,16 +90,9 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession, programme: &Programme
     if programme.is_over() && chosen.is_none() {
         blocks
             .push(LabBlock::Paragraph { sentences: results::headline(context.locale, programme) });
-        let recording = programme.recording();
-        if recording.requests_in(recording.period()).lost > 0 {
-            blocks.push(LabBlock::say(context.text("experiment-has-suggestions"), Meaning::Muted));
-        }
         if may_be_luck(active, programme) {
             blocks.push(LabBlock::say(context.text("experiment-is-one-run"), Meaning::Muted));
         }
-    }
-    if chosen.is_none() && !ScenarioSpec::of(&programme.scenario).variants.is_empty() {
-        blocks.push(LabBlock::say(context.text("experiment-has-variants"), Meaning::Muted));
     }
 
     // A long account scrolls the rows out of sight, so the title says what comes next.

@@ -2,8 +2,8 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
-use podlab_lab::{Account, Ending, HarmKind, Unmeasured};
-use podlab_scenario::failure::{Cost, Plan, Target};
+use podlab_lab::{Account, Ending, Harm, HarmKind, Unmeasured};
+use podlab_scenario::failure::{Cost, Plan, Symptom, Target};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -126,11 +126,11 @@ pub(super) fn earlier(locale: &Locale, finding: &Message) -> String {
     locale.sentence("lab-earlier", &[("finding", &locale.finding(finding))])
 }
 
-fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
+pub(super) fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
     let measure = account.outcome.requests_lost;
     let [lost, anyway, sent] =
         [measure.own, account.lost_meanwhile, account.outcome.requests_sent].map(count);
-    let name = account.focus.as_ref().map_or("", |key| &key.name);
+    let name = account.unreached.as_ref().map_or("", |key| &key.name);
     let has_ended = account.ending().is_some();
 
     let mut sentences = Vec::new();
@@ -138,10 +138,14 @@ fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
         sentences.push(Sentence::new(locale.sentence(id, values), meaning))
     };
     match measure.value() {
+        // A share of all requests would suggest that the others have succeeded.
+        Ok(1..) if has_ended && account.lost_meanwhile > 0 => {
+            say("lab-lost-own", &[("lost", &lost)], Meaning::Bad)
+        }
         Ok(1..) => {
             let id = if has_ended && !measure.still_grows { "lab-lost" } else { "lab-lost-so-far" };
             say(id, &[("lost", &lost), ("sent", &sent)], Meaning::Bad);
-            if account.clients.len() > 1 {
+            if account.clients.len() > 1 && account.lost_meanwhile == 0 {
                 say(
                     "lab-lost-by-client",
                     &[("clients", &by_client(locale, account))],
@@ -149,11 +153,16 @@ fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
                 );
             }
         }
+        Ok(0)
+            if has_ended && account.outcome.lost_in_setup + account.outcome.lost_in_repair > 0 =>
+        {
+            say("lab-lost-none-itself", &[], Meaning::Good)
+        }
         Ok(0) if has_ended && account.lost_meanwhile == 0 => {
             say("lab-lost-none", &[("sent", &sent)], Meaning::Good)
         }
         Err(Unmeasured::Unreached | Unmeasured::NoVisitors)
-            if has_ended && account.is_focus_unreached =>
+            if has_ended && account.unreached.is_some() =>
         {
             say("lab-unreached", &[("name", name)], Meaning::Warning)
         }
@@ -162,31 +171,57 @@ fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
     if account.lost_meanwhile > 0 && has_ended {
         say("lab-lost-anyway", &[("lost", &anyway)], Meaning::Muted);
     }
+    let outcome = &account.outcome;
+    for (id, lost) in [
+        ("lab-lost-in-setup", outcome.lost_in_setup),
+        ("lab-lost-in-repair", outcome.lost_in_repair),
+    ] {
+        if lost > 0 && has_ended {
+            say(id, &[("lost", &count(lost))], Meaning::Muted);
+        }
+    }
     sentences
+}
+
+pub(super) fn missing_symptom(locale: &Locale, account: &Account) -> Option<Sentence> {
+    let text = match account.missing_symptom? {
+        // What was broken before may have shown the same symptom.
+        symptom
+            if account.earlier.is_some()
+                && !matches!(symptom, Symptom::VolumeFull | Symptom::Slow) =>
+        {
+            locale.text("lab-no-new-symptom")
+        }
+        symptom => locale.sentence("lab-no-symptom", &[("symptom", &symptom.name())]),
+    };
+    Some(Sentence::new(text, Meaning::Warning))
+}
+
+pub(super) fn harm(
+    locale: &Locale,
+    plan: Option<&Plan>,
+    account: &Account,
+    harm: &Harm,
+) -> Sentence {
+    if harm.kind == HarmKind::DataLost
+        && let Some(plan) = plan.filter(|it| it.site.replicas() > Some(1))
+        && let Some(workload) = &account.focus
+        && (harm.object == account.focus || harm.object == plan.target)
+    {
+        let text = locale.sentence("lab-data-may-have-copies", &[("name", &workload.name)]);
+        return Sentence::new(text, Meaning::Warning);
+    }
+    let meaning = if harm.kind.is_damage() { Meaning::Bad } else { Meaning::Warning };
+    Sentence::new(harms::sentence(locale, harm), meaning)
 }
 
 fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentence> {
     let outcome = &account.outcome;
-    let mut sentences = Vec::new();
-    let mut say = |text, meaning| sentences.push(Sentence::new(text, meaning));
-
-    if let Some(symptom) = account.missing_symptom {
-        say(locale.sentence("lab-no-symptom", &[("symptom", &symptom.name())]), Meaning::Warning);
-    }
+    let mut sentences = Vec::from_iter(missing_symptom(locale, account));
     let mut notable = harms::notable(outcome);
-    for harm in notable.by_ref().take(HARMS_MAX) {
-        if harm.kind == HarmKind::DataLost
-            && let Some(plan) = plan.filter(|it| it.site.replicas() > Some(1))
-            && let Some(workload) = &account.focus
-            && (harm.object == account.focus || harm.object == plan.target)
-        {
-            let values = [("name", &*workload.name)];
-            say(locale.sentence("lab-data-may-have-copies", &values), Meaning::Warning);
-        } else {
-            let meaning = if harm.kind.is_damage() { Meaning::Bad } else { Meaning::Warning };
-            say(harms::sentence(locale, harm), meaning);
-        }
-    }
+    sentences.extend(notable.by_ref().take(HARMS_MAX).map(|own| harm(locale, plan, account, own)));
+
+    let mut say = |text, meaning| sentences.push(Sentence::new(text, meaning));
     if let more @ 1.. = notable.count() {
         say(locale.with("lab-more-harms", &[("count", more.into())]), Meaning::Warning);
     }
@@ -210,7 +245,7 @@ fn by_client(locale: &Locale, account: &Account) -> String {
     Vec::from_iter(shares).join(&locale.text("picture-read-separator"))
 }
 
-fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Sentence> {
+pub(super) fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Sentence> {
     let plain = |id, meaning| Sentence::new(locale.text(id), meaning);
     let timed = |id, span, meaning| {
         Sentence::new(locale.sentence(id, &[("time", &time(locale, span))]), meaning)
@@ -224,6 +259,8 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
     match ending {
         // That the Pods are back is beside the point then.
         Ending::Recovered { .. } if outcome.has(&HarmKind::DataLost) => Vec::new(),
+        // The rollout that has set a limit is over, and the limit is not.
+        Ending::Recovered { .. } if account.missing_symptom == Some(Symptom::Slow) => Vec::new(),
         Ending::Recovered { after } if account.is_bystander => {
             vec![timed("lab-others-recovered", *after, Meaning::Text)]
         }
@@ -243,6 +280,9 @@ fn conclusion(locale: &Locale, account: &Account, ending: &Ending) -> Vec<Senten
         }
         Ending::Recovered { .. } if account.earlier.is_some() => {
             vec![plain("lab-no-further-harm", Meaning::Text)]
+        }
+        Ending::Recovered { .. } if account.has_shown_symptom => {
+            vec![plain("lab-withstood", Meaning::Good)]
         }
         Ending::Recovered { .. } => vec![plain("lab-unharmed", Meaning::Good)],
         Ending::Lasts { findings } => because(plain("lab-lasts", Meaning::Bad), findings),

@@ -9,7 +9,7 @@ use podlab_scenario::{failure, fault_syntax};
 
 use super::report::{Moment, Report, Sentence, earlier};
 use super::words::{self, time, whole_seconds};
-use super::{harms, standing};
+use super::{harms, headline, standing};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
 
@@ -53,6 +53,25 @@ pub fn title(locale: &Locale, programme: &Programme, item: &Item) -> String {
             let first = lines.next().unwrap_or_default();
             if lines.next().is_some() { format!("{first} …") } else { first.to_owned() }
         }
+    }
+}
+
+/// The title, with the object that a named failure has hit.
+#[must_use]
+pub fn title_with_target(locale: &Locale, programme: &Programme, item: &Item) -> String {
+    let title = title(locale, programme, item);
+    match item.plan().and_then(|plan| plan.target.as_ref()) {
+        Some(target) => format!("{title}: {}", words::target(target)),
+        None => title,
+    }
+}
+
+/// The result of an entry in a few sentences, without its expectations.
+#[must_use]
+pub fn brief(locale: &Locale, programme: &Programme, item: &Item) -> Vec<headline::Paragraph> {
+    match item.account() {
+        Some(account) => headline::of(locale, item.plan(), account, programme.recording()),
+        None => report(locale, programme, item).result.into_iter().map(|line| vec![line]).collect(),
     }
 }
 
@@ -148,6 +167,8 @@ fn reason_id(reason: Unmeasured) -> &'static str {
         Unmeasured::NoAnswers => "experiment-why-no-answers",
         Unmeasured::NoData => "experiment-why-no-data",
         Unmeasured::EmptyList => "experiment-check-empty",
+        Unmeasured::OutdatedModel => "experiment-why-outdated-model",
+        Unmeasured::NoEffect => "experiment-why-no-effect",
         Unmeasured::Lasts => "experiment-why-lasts",
         Unmeasured::Hidden => "experiment-why-hidden",
     }
@@ -162,8 +183,15 @@ impl Summary {
             Deed::AddNodes(names) => ("addNodes".to_owned(), Some(names.join(", "))),
             Deed::Check(_) => ("check".to_owned(), None),
             Deed::Change(commands) => {
-                let words = commands.iter().flat_map(|it| it.split_whitespace());
-                (Vec::from_iter(words.take(2)).join(" "), None)
+                let mut words = commands.iter().flat_map(|it| it.split_whitespace());
+                let (program, mut verb) = (words.next(), words.next());
+                // The namespace may stand before the verb.
+                while let Some(flag) =
+                    verb.filter(|word| word.starts_with('-') && program == Some("kubectl"))
+                {
+                    verb = words.nth(usize::from(!flag.contains('=')));
+                }
+                (Vec::from_iter(program.into_iter().chain(verb)).join(" "), None)
             }
         };
         let hit = match item.cue.deed {
@@ -243,6 +271,12 @@ fn result(locale: &Locale, item: &Item, account: &Account, target: &str) -> Stri
     };
     match outcome.recovered_after {
         _ if account.is_bystander && item.is_over() => phrases.push(locale.text("brief-bystander")),
+        None if account.lines.iter().any(|line| line.fact == Fact::NotReplaced {}) => {
+            phrases.push(locale.text("brief-not-replaced"))
+        }
+        Some(_) if account.missing_symptom.is_some() && outcome.harms.is_empty() => {
+            phrases.push(locale.text("brief-no-effect"))
+        }
         None if item.is_over() => phrases.push(locale.text("brief-lasts")),
         None => phrases.push(locale.text("experiment-unfinished")),
         Some(after) if whole_seconds(after) > 0 && !is_told(whole_seconds(after)) => {
@@ -290,17 +324,35 @@ pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
     (!verdicts.is_empty()).then(|| Sentence::new(locale.with(id, &values), meaning))
 }
 
-/// Returns a sentence for each entry that may not have tested what its author meant.
+/// Returns a sentence for each part of the file that may not have tested what its author meant.
 #[must_use]
 pub fn warnings(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
-    let sentence = |item: &Item| {
-        let id = match item.warning()? {
-            Warning::StuckRollout => "experiment-warning-stuck-rollout",
-            Warning::NothingChanged => "experiment-warning-nothing-changed",
-        };
-        Some(Sentence::new(locale.sentence(id, &[("clock", &clock(item))]), Meaning::Warning))
+    let of_file = programme.warnings.iter().map(|own| warning(locale, own, ""));
+    let of_entries = programme
+        .items
+        .iter()
+        .filter_map(|item| Some(warning(locale, &item.warning()?, &clock(item))));
+    of_file.chain(of_entries).collect()
+}
+
+fn warning(locale: &Locale, warning: &Warning, clock: &str) -> Sentence {
+    let (id, name, detail) = match warning {
+        Warning::StuckRollout => ("stuck-rollout", "", ""),
+        Warning::NothingChanged => ("nothing-changed", "", ""),
+        Warning::NoEffect(_) => ("no-effect", "", ""),
+        Warning::StillWaiting => ("still-waiting", "", ""),
+        Warning::AfterFailedCommand => ("after-failed-command", "", ""),
+        Warning::UnknownNamespace(name) => ("unknown-namespace", name.as_str(), ""),
+        Warning::LateQuota(name) => ("late-quota", &**name, ""),
+        Warning::OutdatedCall { workload, setting } => {
+            ("outdated-call", &**workload, setting.as_str())
+        }
+        Warning::UnansweredCall { workload, service } => {
+            ("unanswered-call", &**workload, &**service)
+        }
     };
-    programme.items.iter().filter_map(sentence).collect()
+    let values = [("clock", clock), ("name", name), ("detail", detail)];
+    Sentence::new(locale.sentence(&format!("experiment-warning-{id}"), &values), Meaning::Warning)
 }
 
 /// What the visitors have lost in all, and the [`conclusion`].
@@ -316,6 +368,17 @@ pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
         .chain(warnings(locale, programme))
         .chain(conclusion(locale, programme))
         .collect()
+}
+
+/// The [`ending`] without what the entries have said.
+#[must_use]
+pub fn brief_ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
+    let told = Vec::from_iter(
+        programme.items.iter().flat_map(|item| brief(locale, programme, item).concat()),
+    );
+    let mut sentences = ending(locale, programme);
+    sentences.retain(|sentence| !told.contains(sentence));
+    sentences
 }
 
 /// How the cluster stands, why, and what the whole run was expected to cost.

@@ -27,7 +27,7 @@ pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart>
     let bars = shown.map(|(index, row)| {
         let changes = match &row.differences[..] {
             _ if index == 0 => locale.text("lab-as-it-was"),
-            [] => locale.text("lab-unchanged"),
+            [] => locale.text("lab-no-edit"),
             all => differences(locale, all, plan),
         };
         let is_stuck = row.outcome.recovered_after.is_none() && cost != Cost::Recovery;

@@ -73,9 +73,12 @@ impl Saved {
 fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
     let page = if let Some(played) = programme::shown(active) {
         let start = Past::at_arrival(&active.session);
-        played
+        let variants = active.view.dashboard.fixes.variants();
+        let mut page = played
             .is_over()
-            .then(|| report_file::of_experiment(locale, played, start.cluster(), &[]))?
+            .then(|| report_file::of_experiment(locale, played, start.cluster(), variants))?;
+        report_file::write_source(played, &mut page);
+        page
     } else {
         let trouble = active.view.lab.follower.trouble()?;
         let (watch, plan) = (&trouble.watch, trouble.watch.plan.as_ref()?);

@@ -34,9 +34,12 @@ pub enum Happening<'p> {
 #[must_use]
 pub fn entries(programme: &Programme) -> Vec<Entry<'_>> {
     let mut numbers = 1..;
-    let entry =
-        |item| Entry { number: if Item::is_failure(item) { numbers.next() } else { None }, item };
-    programme.items.iter().map(entry).collect()
+    let entries = programme.items.iter().map(|item| {
+        // A `kubectl get` that fails during an outage shows that outage, and is none itself.
+        let is_look = item.only_looks() && item.verdicts().is_empty() && item.error().is_none();
+        Entry { number: if item.is_failure() && !is_look { numbers.next() } else { None }, item }
+    });
+    entries.collect()
 }
 
 #[must_use]
@@ -159,6 +162,12 @@ impl<'p> Section<'p> {
 }
 
 impl Happening<'_> {
+    /// Whether a short report leaves it out.
+    #[must_use]
+    pub fn is_detail(&self) -> bool {
+        matches!(self, Self::Fact(line) if line.is_detail)
+    }
+
     #[must_use]
     pub fn at(&self) -> SimTime {
         match self {

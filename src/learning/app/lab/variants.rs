@@ -1,10 +1,13 @@
 //! The runs of one timeline side by side: a column for each set-up, and a row for each cost that any has.
 
+use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
-use podlab_lab::variants::Column;
-use podlab_lab::{HarmKind, Item, Outcome, Programme, Verdict, whole_seconds};
-use podlab_scenario::failure::{Plan, Protection};
+use podlab_lab::suggestions::{self, Origin};
+use podlab_lab::variants::{Column, Variants};
+use podlab_lab::{HarmKind, Item, Outcome, Programme, Range, Verdict, whole_seconds};
+use podlab_model::yaml;
 use podlab_scenario::schedule::Deed;
+use podlab_scenario::variant::Variant;
 
 use super::report::Sentence;
 use super::results::{self, Summary};
@@ -64,6 +67,10 @@ impl Cost {
             Self::Data => "data",
             Self::Recovery => "recovery",
         }
+    }
+
+    fn is_time(self) -> bool {
+        matches!(self, Self::NoReadyPod | Self::NoChanges | Self::Stop | Self::Recovery)
     }
 
     fn read(self, outcome: &Outcome) -> Reading {
@@ -139,14 +146,28 @@ impl Cost {
     }
 }
 
-/// The name of the variant that has a protection.
+/// The variants that podlab suggests, each named after what it changes.
 #[must_use]
-pub fn name_of(locale: &Locale, plan: &Plan, protection: &Protection) -> String {
-    let title = plan.fill(locale.read(&protection.title));
-    match plan.site.focus() {
-        Some(workload) if protection.masters.is_none() => format!("{}: {title}", workload.name),
-        _ => title,
-    }
+pub fn suggested(locale: &Locale, played: &Programme, settled: &Cluster) -> Vec<Variant> {
+    suggestions::of(played, settled, &|origin| match origin {
+        Origin::Remedy(advice) => locale.finding(advice).trim_end_matches(['.', '。']).to_owned(),
+        Origin::Protection(plan, protection) => {
+            let title = plan.fill(locale.read(&protection.title));
+            match plan.site.focus() {
+                Some(workload) if protection.masters.is_none() => {
+                    format!("{}: {title}", workload.name)
+                }
+                _ => title,
+            }
+        }
+    })
+}
+
+/// The baseline, the file's own variants, and the suggestions that have helped.
+#[must_use]
+pub fn shown(variants: &Variants) -> Vec<&Column> {
+    let own = variants.columns.iter().filter(|column| !column.is_suggested);
+    own.chain(variants.helpful()).collect()
 }
 
 #[must_use]
@@ -154,19 +175,24 @@ pub fn heading(locale: &Locale, column: &Column) -> String {
     column.variant.as_ref().map_or_else(|| locale.text("variants-as-it-is"), |it| it.name.clone())
 }
 
-#[must_use]
-pub fn set_ups<'p>(locale: &Locale, columns: &'p [Column]) -> Vec<SetUp<'p>> {
-    let set_up = |it: &'p Column| SetUp {
-        name: heading(locale, it),
-        runs: it.runs().into_iter().flatten().collect(),
+fn set_ups<'p>(locale: &Locale, columns: &[&'p Column]) -> Vec<SetUp<'p>> {
+    let set_up = |column: &&'p Column| SetUp {
+        name: heading(locale, column),
+        runs: column.runs().iter().collect(),
     };
     columns.iter().map(set_up).collect()
 }
 
+/// Which rows a table has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Rows {
+    All,
+    Differing,
+}
+
 /// The rows are those of the entries of `played`.
-#[must_use]
-pub fn table(locale: &Locale, played: &Programme, set_ups: &[SetUp<'_>]) -> Table {
-    let mut sheet = Sheet { locale, set_ups, rows: Vec::new() };
+fn table(locale: &Locale, played: &Programme, set_ups: &[SetUp<'_>], wanted: Rows) -> Table {
+    let mut sheet = Sheet { locale, set_ups, wanted, rows: Vec::new() };
     let mut seen = SortedSet::new();
     for item in played.items.iter().filter(|it| seen.insert(it.cue.entry)) {
         let (entry, start) = (item.cue.entry, sheet.rows.len());
@@ -207,7 +233,7 @@ pub fn table(locale: &Locale, played: &Programme, set_ups: &[SetUp<'_>]) -> Tabl
 /// Only the costs of the whole run, which can be compared whatever the timelines are.
 #[must_use]
 pub fn table_of_totals(locale: &Locale, set_ups: &[SetUp<'_>]) -> Table {
-    let mut sheet = Sheet { locale, set_ups, rows: Vec::new() };
+    let mut sheet = Sheet { locale, set_ups, wanted: Rows::All, rows: Vec::new() };
     for cost in Cost::ALL {
         sheet.add_cost(cost, cost == Cost::Lost, &whole);
     }
@@ -226,6 +252,7 @@ fn whole(run: &Programme) -> Vec<Option<&Outcome>> {
 struct Sheet<'a> {
     locale: &'a Locale,
     set_ups: &'a [SetUp<'a>],
+    wanted: Rows,
     rows: Vec<Vec<Sentence>>,
 }
 
@@ -239,7 +266,9 @@ impl Sheet<'_> {
                 cell(runs)
             });
         }
-        self.rows.push(row);
+        if self.wanted == Rows::All || row[1..].iter().any(|cell| cell.text != row[1].text) {
+            self.rows.push(row);
+        }
     }
 
     /// A cell is good or bad if its range lies clear of that of the first column.
@@ -263,13 +292,26 @@ impl Sheet<'_> {
             other.first(),
         ) {
             (Some(Reading::Figure(most)), Some(Reading::Figure(least))) => {
-                most + least / 10 + u64::from(*most > 0) < *least
+                let [own, others] = [*most, *least].map(|size| Range { least: size, most: size });
+                own.is_clearly_below(others, cost.is_time() && *most > 0)
             }
             (most, least) => {
                 matches!((most, least), (Some(Reading::Figure(_)), Some(Reading::Never)))
             }
         };
         let (locale, first) = (self.locale, readings(&self.set_ups[0].runs));
+        let differs = |set_up: &SetUp<'_>| {
+            let own = readings(&set_up.runs);
+            let is_exact = matches!(cost, Cost::Stop | Cost::ExitCode | Cost::Data);
+            is_below(&own, &first)
+                || is_below(&first, &own)
+                || is_exact && own != first
+                || own.last() == Some(&Reading::Figure(0)) && first.last() > own.last()
+        };
+        if self.wanted == Rows::Differing && !self.set_ups.iter().any(differs) {
+            return;
+        }
+
         self.add(locale.sentence("variants-cost", &[("cost", cost.name())]), &|runs| {
             let own = readings(runs);
             let meaning = match (is_below(&own, &first), is_below(&first, &own)) {
@@ -329,6 +371,9 @@ impl Sheet<'_> {
         let (start, expected) = (self.rows.len(), played.verdicts_of_whole());
         self.add_cost(Cost::Lost, !played.recording().clients.is_empty(), &whole);
         self.add_cost(Cost::Latency, expected.iter().any(|it| it.cost == "latencyP99"), &whole);
+        if played.items.is_empty() {
+            self.add_health();
+        }
         self.add_verdicts(&expected, &Programme::verdicts_of_whole);
         self.add_score();
         if self.rows.len() > start {
@@ -337,6 +382,20 @@ impl Sheet<'_> {
                 vec![Sentence::new(self.locale.text("experiment-whole-run"), Meaning::Text)],
             );
         }
+    }
+
+    /// Without a timeline, all that can differ is whether the application works.
+    fn add_health(&mut self) {
+        let locale = self.locale;
+        self.add(locale.text("variants-health"), &|runs| {
+            let is_healthy = |run: &&Programme| {
+                whole(run).iter().flatten().all(|all| all.recovered_after.is_some())
+            };
+            match runs.iter().all(is_healthy) {
+                true => Sentence::new(locale.text("variants-healthy"), Meaning::Good),
+                false => Sentence::new(locale.text("variants-unhealthy"), Meaning::Bad),
+            }
+        });
     }
 
     /// How many expectations the worst run has met.
@@ -364,17 +423,15 @@ impl Sheet<'_> {
 }
 
 /// How to read the table, and why a variant has no figure.
-#[must_use]
-pub fn notes(locale: &Locale, played: &Programme, columns: &[Column]) -> Vec<Sentence> {
+fn notes(locale: &Locale, played: &Programme, columns: &[&Column]) -> Vec<Sentence> {
     let length = time(locale, played.recording().period().length());
-    let mut notes = vec![Sentence::new(
-        locale.sentence("variants-legend", &[("time", &length)]),
-        Meaning::Muted,
-    )];
+    let legend =
+        Sentence::new(locale.sentence("variants-legend", &[("time", &length)]), Meaning::Muted);
+    let mut notes = Vec::from_iter((!played.items.is_empty()).then_some(legend));
     for column in &columns[1..] {
-        let reason = match column.runs() {
-            Err(error) => Some(error.to_string()),
-            Ok(runs) => runs.iter().find_map(|run| {
+        let reason = match column.series.result() {
+            Some(Err(error)) => Some(error.to_string()),
+            _ => column.runs().iter().find_map(|run| {
                 let error = run.items.iter().find_map(Item::error).map(ToString::to_string);
                 let unmeasured = run
                     .verdicts()
@@ -402,27 +459,71 @@ pub fn notes(locale: &Locale, played: &Programme, columns: &[Column]) -> Vec<Sen
     notes
 }
 
-/// The variants as lines for `spec.variants`.
-#[must_use]
-pub fn listing<'c>(
-    played: &Programme,
-    columns: impl IntoIterator<Item = &'c Column>,
-) -> Vec<String> {
+/// What has come of the suggestions that the table does not show.
+fn rest_of_suggestions(locale: &Locale, variants: &Variants) -> Option<Sentence> {
+    let helpful = variants.helpful();
+    // Nothing is known of one in which a failure could not happen.
+    let suggested =
+        variants.columns.iter().filter(|column| column.is_suggested && column.is_comparable());
+    let others = suggested.filter(|column| !helpful.iter().any(|own| std::ptr::eq(*own, *column)));
+    let names = Vec::from_iter(others.map(|column| heading(locale, column)));
+
+    let id = match (helpful.is_empty(), names.is_empty()) {
+        (false, true) => return None,
+        (true, true) => "variants-none",
+        (false, false) => "variants-also-tried",
+        (true, false) => "variants-nothing-helped",
+    };
+    let text =
+        locale.sentence(id, &[("names", &names.join(&locale.text("picture-read-separator")))]);
+    Some(Sentence::new(text, Meaning::Text))
+}
+
+fn listing(variants: &Variants) -> Vec<String> {
     let mut lines = Vec::new();
-    for variant in columns.into_iter().flat_map(|it| &it.variant) {
-        lines.push(format!("- name: {}", serde_json::json!(variant.name)));
-        lines.extend(
-            variant.cluster.iter().map(|(field, value)| format!("  cluster: {{{field}: {value}}}")),
-        );
-        lines.extend(variant.patches.first().map(|_| "  patches:".to_owned()));
-        lines.extend(variant.patches.iter().map(|patch| {
-            if patch["kind"] == "Secret" {
-                format!("  # Secret {}: ***", patch["metadata"]["name"])
-            } else {
-                format!("  - {patch}")
-            }
-        }));
-        lines.extend(variant.commands.iter().map(|command| format!("  # {command}")));
+    for variant in variants.helpful().iter().flat_map(|column| &column.variant) {
+        let mut fields = serde_json::json!(variant);
+        lines.push(format!("- name: {}", fields["name"]));
+        fields.as_object_mut().and_then(|fields| fields.remove("name"));
+        lines.extend(yaml::write(&fields).lines().map(|line| format!("  {line}")));
     }
-    lines.iter().map(|it| played.recording().secrets.hide(it)).collect()
+    lines
+}
+
+/// Variants side by side.
+#[derive(Default)]
+pub struct Compared {
+    /// `None` if only the baseline is left to show, or nothing differs.
+    pub table: Option<Table>,
+    pub notes: Vec<Sentence>,
+    /// The suggestions that have helped, as YAML for `spec.variants`.
+    pub listing: Vec<String>,
+}
+
+#[must_use]
+pub fn compared(
+    locale: &Locale,
+    played: &Programme,
+    variants: &Variants,
+    wanted: Rows,
+) -> Compared {
+    let columns = shown(variants);
+    let (mut compared, mut sentences) = (None, Vec::new());
+    if columns.len() > 1 {
+        compared = Some(table(locale, played, &set_ups(locale, &columns), wanted))
+            .filter(|all| !all.rows.is_empty());
+        sentences.extend(
+            compared.is_none().then(|| Sentence::new(locale.text("variants-same"), Meaning::Text)),
+        );
+        sentences.extend(notes(locale, played, &columns));
+    }
+    if variants.columns.iter().any(|column| column.is_suggested) {
+        sentences.extend(rest_of_suggestions(locale, variants));
+    }
+
+    let listing = listing(variants);
+    if !listing.is_empty() {
+        sentences.push(Sentence::new(locale.text("variants-to-keep"), Meaning::Text));
+    }
+    Compared { table: compared, notes: sentences, listing }
 }

@@ -15,8 +15,6 @@ use super::object::pod_template;
 use crate::json::{self, text};
 
 const NAME: &str = "folder";
-/// The addresses that LoadBalancers get. Source: RFC 5737, a block for documentation.
-const BALANCER_ADDRESSES: &str = "192.0.2.100-192.0.2.250";
 /// Source: the default of a Deployment's `progressDeadlineSeconds`.
 pub const WAIT_MAX: SimDuration = SimDuration::from_secs(600);
 
@@ -69,7 +67,8 @@ impl Sandbox<'_> {
         let addons = spec["cluster"]["addons"].as_array_mut().expect("the sandbox has some");
         addons.extend(needs_controller.then(|| "ingress-nginx".into()));
         addons.extend(needs_balancer.then(|| "metallb".into()));
-        let pool = needs_balancer.then(address_pool).into_iter().flatten();
+        let pool =
+            needs_balancer.then(podlab_scenario::assumptions::address_pool).into_iter().flatten();
         spec["manifests"] = Value::from_iter(pool.chain(needs_controller.then(default_class)));
 
         if !commands.is_empty() {
@@ -110,15 +109,6 @@ pub fn execute(run: &mut Run, line: &str) -> Result<String, String> {
             None => run.advance(),
         }
     }
-}
-
-fn address_pool() -> [Value; 2] {
-    let metadata = json!({"name": "podlab", "namespace": "metallb-system"});
-    let version = "metallb.io/v1beta1";
-    [
-        json!({"apiVersion": version, "kind": "IPAddressPool", "metadata": metadata, "spec": {"addresses": [BALANCER_ADDRESSES]}}),
-        json!({"apiVersion": version, "kind": "L2Advertisement", "metadata": metadata}),
-    ]
 }
 
 fn default_class() -> Value {

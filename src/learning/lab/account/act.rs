@@ -3,16 +3,20 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::failure::{Plan, Target};
+use podlab_scenario::failure::{Plan, Symptom, Target};
 
-use crate::recorder::{Recorder, first_trouble};
-use crate::recording::{Fact, Recording};
+use super::attribution::Spell;
+use super::ending::CALM;
+use super::outcome::Warning;
+use super::replay::Replay;
+use crate::recorder::{Backend, Recorder, first_trouble};
+use crate::recording::{Ailment, Fact, Period, Recording};
 
-/// The controllers have answered a command by then.
-const ECHO: SimDuration = SimDuration::from_secs(2);
+/// The requests that a rollout fails have ended this long after it.
+const ROLLOUT_AFTERMATH: SimDuration = SimDuration::from_secs(4);
 
 /// Why a successful command changed nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,9 +26,16 @@ pub(crate) enum NoChange {
     NothingMatched,
 }
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Act {
+    /// When its setup began. That is `at` unless it is a failure with `prepare`.
+    pub(crate) started_at: SimTime,
     pub(crate) at: SimTime,
+    /// `None` if nothing would have happened without it.
+    pub(crate) replay: Option<Replay>,
+    /// Whether something else was broken, or had not been repaired, when it began.
+    pub(crate) is_amid_trouble: bool,
+    pub(crate) has_expectations: bool,
     /// Only for a failure of the lab.
     pub(crate) plan: Option<Arc<Plan>>,
     /// The objects that it names.
@@ -33,10 +44,16 @@ pub(crate) struct Act {
     pub(crate) only_looks: bool,
     /// Set if its commands were meant to change something, and did not.
     pub(crate) no_change: Option<NoChange>,
+    /// Whether it has broken a call or removed an entrance on which podlab's traffic rests.
+    pub(crate) outdates_model: bool,
+    /// Found when its commands had ended.
+    pub(crate) warning: Option<Warning>,
     /// When its commands ended; `None` while they run.
     pub(crate) done_at: Option<SimTime>,
     /// When somebody has tried to repair it.
     pub(crate) repairs: Vec<SimTime>,
+    /// When the repair that `for` asks for began.
+    pub(crate) repaired_at: Option<SimTime>,
     /// Whether a repair runs, or is still to come.
     pub(crate) awaits_repair: bool,
     /// When its commands have failed.
@@ -46,15 +63,21 @@ pub(crate) struct Act {
     pub(crate) calm: SimDuration,
     /// What was broken before it.
     pub(crate) earlier: Option<Message>,
-    /// The workloads that were there to be called, and that nobody called.
-    pub(crate) unreached: Arc<SortedSet<ObjectKey>>,
+    pub(crate) backends: Arc<SortedMap<ObjectKey, Backend>>,
 }
 
 impl Act {
     /// `recorder` has not seen it yet.
     pub(crate) fn new(at: SimTime, recorder: &Recorder, cluster: &Cluster) -> Self {
-        let unreached = Arc::new(recorder.unreached(cluster));
-        Self { at, earlier: first_trouble(recorder, cluster), unreached, ..Self::default() }
+        let earlier = first_trouble(recorder, cluster);
+        Self {
+            started_at: at,
+            at,
+            is_amid_trouble: earlier.is_some(),
+            earlier,
+            backends: Arc::new(recorder.backends(cluster)),
+            ..Self::default()
+        }
     }
 
     pub(crate) fn with_plan(mut self, plan: &Arc<Plan>) -> Self {
@@ -92,14 +115,36 @@ impl Act {
         self.repairs.iter().copied().fold(self.at, SimTime::max)
     }
 
-    /// The instant at which it began or was repaired, if that was a moment before `at`.
-    pub(super) fn fresh_since(&self, at: SimTime) -> Option<SimTime> {
-        let instants = self.repairs.iter().copied().chain([self.at]);
-        instants.filter(|since| (*since..=*since + ECHO).contains(&at)).max()
+    /// Whether the workload was there to be called, and nobody called it.
+    pub(super) fn is_unreached(&self, workload: &ObjectKey) -> bool {
+        self.backends.get(workload).is_some_and(|backend| !backend.is_reached)
     }
 
-    pub(super) fn is_running_at(&self, at: SimTime) -> bool {
-        self.done_at.is_none_or(|done| at <= done + ECHO) || self.fresh_since(at).is_some()
+    /// Whether it is a failure that has to be repaired, and has not been by then.
+    pub(crate) fn is_in_effect(&self, at: SimTime) -> bool {
+        (self.needs_repair() || self.awaits_repair)
+            && self.repairs.iter().all(|repair| *repair > at)
+    }
+
+    /// The time in which what it causes is the failure itself, and not its setup or its repair.
+    /// `spells` are all that it has caused.
+    pub(super) fn own_period(&self, spells: &[&Spell]) -> Period {
+        // A limit can only be set by a rollout, which fails the requests that any rollout does.
+        let is_limit =
+            self.plan.as_ref().is_some_and(|plan| plan.failure.symptom == Some(Symptom::Slow));
+        let rollout = spells.iter().find(|spell| is_limit && spell.ailment == Ailment::RollingOut);
+        let setup = rollout
+            .filter(|spell| self.repairs.iter().all(|at| spell.period.to < *at) && !spell.lasts());
+        let from = setup.map_or(self.at, |spell| spell.period.to + ROLLOUT_AFTERMATH);
+
+        let finds_harm = |repair: &SimTime| {
+            let is_recent =
+                |spell: &&&Spell| spell.period.to > repair.saturating_sub(CALM).max(from);
+            spells.iter().filter(is_recent).any(|spell| spell.period.from < *repair)
+        };
+        let idle_repair =
+            self.repaired_at.filter(|repair| *repair > from + CALM && !finds_harm(repair));
+        Period { from, to: idle_repair.unwrap_or(SimTime::MAX) }
     }
 
     /// Whether it is about a part of the application, as opposed to a machine or the whole cluster.

@@ -7,7 +7,7 @@
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 
-use super::blame::Spell;
+use super::attribution::Spell;
 use super::share::Share;
 use crate::recorder::Finding;
 use crate::recording::{Ailment, Fact, LaneId, Period};
@@ -46,6 +46,8 @@ pub(super) struct Course {
     pub(super) ending: Result<Ending, Fact>,
     pub(super) period: Period,
     pub(super) lull: SimDuration,
+    /// Whether the recording has ended while a timer of Kubernetes could still change the result.
+    pub(super) is_cut_short: bool,
 }
 
 /// What is known beyond the recording.
@@ -98,7 +100,9 @@ impl Course {
         let returns = share.with(Ailment::MachineOut).filter(|it| !it.lasts());
         let last_chance = returns.map(|it| it.period.to).fold(act.at, SimTime::max);
         let is_overdue = now.since(last_chance) >= PATIENCE && silence >= SILENCE;
-        let ending = match known_wait(share, is_well, is_looping, inquiry.is_final) {
+        let wait = known_wait(share, is_well, is_looping, inquiry.is_final);
+        let is_cut_short = inquiry.is_final && wait.is_some() && !act.awaits_repair;
+        let ending = match wait {
             Some(wait) if inquiry.is_final || silence >= WAIT_MAX && !act.awaits_repair => {
                 Ok(Ending::Open { findings: vec![wait.into()] })
             }
@@ -124,6 +128,7 @@ impl Course {
             ending,
             period: Period { from: act.at, to: end }.within(share.recording.period()),
             lull,
+            is_cut_short,
         }
     }
 }
@@ -160,7 +165,8 @@ fn conclude(
     let with = |ailment| spells.iter().filter(move |it| it.lasts() && it.ailment == ailment);
     let found = Ailment::ALL.into_iter().flat_map(with).find_map(|spell| (inquiry.why)(spell.lane));
     let is_progressing = !is_looping && found.as_ref().is_some_and(|it| it.is_progressing);
-    let findings = found.map_or_else(Vec::new, |it| it.messages);
+    let findings =
+        found.map_or_else(Vec::new, |it| it.messages.into_iter().chain(it.root).collect());
 
     if is_progressing && silence < PROGRESS_MAX && !inquiry.is_final {
         // A rollout or a pull may simply be slow.

@@ -7,7 +7,7 @@ use podlab_scenario::failure::Cost;
 
 use super::outcome::whole_seconds;
 use super::share::Share;
-use crate::recording::{Ailment, Fact, LaneId, Name, Phase, Subject};
+use crate::recording::{Ailment, Fact, LaneId, Name, Period, Phase, Subject};
 
 /// Any new Pod is missing for a while, so a shorter start is no news.
 const START_MIN: SimDuration = SimDuration::from_secs(30);
@@ -241,8 +241,9 @@ fn of_stuck_pods(share: &Share<'_>, add: &mut dyn FnMut(LaneId, HarmKind)) {
                 // The time until its first restart would pass for all of its time.
                 (_, "Running")
                     if lane
-                        .stretches(spell.period)
-                        .any(|it| it.state.pod().is_some_and(|it| it.restarts > 0)) =>
+                        .stretches(Period { from: stretch.period.from, ..recording.period() })
+                        .map_while(|later| later.state.pod().filter(|pod| !pod.is_ready))
+                        .any(|pod| pod.restarts > 0) =>
                 {
                     continue;
                 }

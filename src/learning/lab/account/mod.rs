@@ -1,14 +1,16 @@
-//! The result of each act, computed from a recording by pure functions.
+//! The result of each act, computed from a recording.
 //!
-//! `blame` divides the recording among the acts. From its `share`, each gets an `ending`, a list of
-//! `harm`s, and the figures of its `outcome`.
+//! `attribution` divides the recording among the acts, by comparing it with a `replay` that omits
+//! each. From its `share`, an act gets an `ending`, a list of `harm`s, and the figures of its `outcome`.
 
 mod act;
-mod blame;
+mod attribution;
 mod ending;
 mod harm;
 mod outcome;
+mod replay;
 mod share;
+mod symptom;
 #[cfg(test)]
 mod tests;
 
@@ -24,10 +26,11 @@ pub(crate) use ending::{CALM, COMMAND_TIME_MAX, PATIENCE};
 pub use harm::{Harm, HarmKind};
 pub(crate) use outcome::latency;
 pub use outcome::{Measure, Outcome, Unmeasured, Warning, whole_seconds};
+pub(crate) use replay::Replay;
 
 use crate::recorder::{Findings, Recorder};
-use crate::recording::{Ailment, Fact, Name, Recording, Told, tell};
-use blame::{Blame, Spell};
+use crate::recording::{Ailment, Fact, Name, Period, Recording, Told, tell};
+use attribution::{Attribution, Spell};
 use ending::{Course, Inquiry};
 use share::Share;
 
@@ -50,8 +53,10 @@ pub struct Account {
     pub is_bystander: bool,
     /// What the failure was meant to bring about, if that has not appeared.
     pub missing_symptom: Option<Symptom>,
-    /// Whether the focus is behind a Service, and no request reaches it.
-    pub is_focus_unreached: bool,
+    /// Whether the failure declares a symptom, and that has appeared.
+    pub has_shown_symptom: bool,
+    /// The workload that it has broken, if that is behind a Service which no request reaches.
+    pub unreached: Option<ObjectKey>,
     /// The images of the focus for which a stand-in runs, so that the result depends on that.
     pub stand_ins: Vec<String>,
     /// How long they take until they listen.
@@ -101,9 +106,9 @@ pub(crate) fn accounts(
 
 impl Account {
     fn of_each(recording: &Recording, acts: &[Act], inquiry: &mut Inquiry<'_>) -> Vec<Self> {
-        let blame = Blame::of(recording, acts);
+        let attribution = Attribution::of(recording, acts);
         (0..acts.len())
-            .map(|index| Self::of(&Share::of(recording, acts, &blame, index), inquiry))
+            .map(|index| Self::of(&Share::of(recording, acts, &attribution, index), inquiry))
             .collect()
     }
 
@@ -119,33 +124,36 @@ impl Account {
         let course = Course::of(share, &spells, news_at, inquiry);
         let outcome = Outcome::of(share, &course, focus.as_ref());
 
-        let clients = recording.clients.iter().map(|client| ClientCount {
+        let clients = recording.clients.iter().enumerate().map(|(index, client)| ClientCount {
             address: client.address.clone(),
             sent: client.requests_in(course.period).sent,
-            lost: share.lost_by(client),
+            lost: share.lost(Some(index), share.period),
         });
         let of_focus = spells.iter().filter(|it| recording.workload_of(it.lane) == focus.as_ref());
         let focus_well_at = of_focus.map(|it| it.period.to).max().filter(|it| *it != SimTime::MAX);
         let symptom = act.plan.as_ref().and_then(|plan| plan.failure.symptom);
+        let missing_symptom = symptom.filter(|symptom| !symptom::has_appeared(*symptom, share));
+        let lost_since = share.lost(None, Period { to: SimTime::MAX, ..course.period });
+        let lost_to_others = recording.requests_in(course.period).lost.saturating_sub(lost_since);
         Self {
             began_at: act.at,
             earlier: act.earlier.clone(),
             clients: clients.collect(),
-            lost_meanwhile: recording
-                .requests_in(course.period)
-                .lost
-                .saturating_sub(outcome.requests_lost.own)
-                .max(outcome.requests_lost.anyway),
+            lost_meanwhile: if lost_to_others > 0 {
+                lost_to_others
+            } else {
+                outcome.requests_lost.anyway
+            },
             is_bystander: !spells.is_empty()
                 && !share.spells.iter().any(|it| share.delays_recovery(it)),
-            missing_symptom: symptom
-                .filter(|it| !share.lines.iter().any(|line| line.fact.shows(*it))),
-            is_focus_unreached: focus.as_ref().is_some_and(|it| act.unreached.contains(it)),
+            missing_symptom,
+            has_shown_symptom: symptom.is_some() && missing_symptom.is_none(),
+            unreached: outcome::unreached(share, focus.as_ref()),
             stand_ins: Vec::new(),
             stand_in_start: SimDuration::ZERO,
             is_disturbance: is_disturbance(share, &lines, focus.as_ref()),
-            doubt: doubt(share, focus.as_ref()),
-            warning: warning(share),
+            doubt: doubt(share, focus.as_ref(), missing_symptom),
+            warning: warning(share, &course, missing_symptom),
             focus_recovered_after: focus_well_at.map(|it| it.since(act.at)),
             is_running: act.done_at.is_none(),
             ending: course.ending,
@@ -204,17 +212,44 @@ fn is_rollout_blocked(share: &Share<'_>) -> bool {
     is_rollout_stuck(share) && (share.act.plan.is_some() || is_pod_refused)
 }
 
-fn warning(share: &Share<'_>) -> Option<Warning> {
+fn warning(
+    share: &Share<'_>,
+    course: &Course,
+    missing_symptom: Option<Symptom>,
+) -> Option<Warning> {
+    if course.is_cut_short {
+        return Some(Warning::StillWaiting);
+    }
+    if share.act.warning.is_some() {
+        return share.act.warning.clone();
+    }
+    if let Some(symptom) = missing_symptom {
+        return Some(Warning::NoEffect(symptom));
+    }
     if no_change(share) == Some(NoChange::AlreadySet) {
         return Some(Warning::NothingChanged);
     }
     (is_rollout_stuck(share) && !is_rollout_blocked(share)).then_some(Warning::StuckRollout)
 }
 
-fn doubt(share: &Share<'_>, focus: Option<&ObjectKey>) -> Option<Unmeasured> {
+fn doubt(
+    share: &Share<'_>,
+    focus: Option<&ObjectKey>,
+    missing_symptom: Option<Symptom>,
+) -> Option<Unmeasured> {
     let Share { recording, act, .. } = *share;
+    // Other symptoms can be absent because the application is well set up. So can this one where
+    // a variant has a larger volume than the failure was sized for.
+    if missing_symptom == Some(Symptom::VolumeFull)
+        && act.plan.as_ref().is_some_and(|plan| plan.repeat.is_none())
+    {
+        return Some(Unmeasured::NoEffect);
+    }
     if act.plan.is_none() && act.has_check_failed {
         return Some(Unmeasured::CommandFailed);
+    }
+    if act.outdates_model && share.lost(None, share.period) == 0 {
+        return Some(Unmeasured::OutdatedModel);
     }
     if no_change(share) == Some(NoChange::NothingMatched) {
         return Some(Unmeasured::NothingMatched);

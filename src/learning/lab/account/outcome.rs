@@ -1,14 +1,16 @@
 //! What an act has cost: its harms, and the figures that are compared and expected.
 
-use podlab_engine::SimDuration;
-use podlab_model::ObjectKey;
-use podlab_scenario::failure::{Cost, Target};
+use std::sync::Arc;
 
-use super::blame::Spell;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::ObjectKey;
+use podlab_scenario::failure::{Cost, Symptom, Target};
+
+use super::attribution::Spell;
 use super::ending::{Course, Ending};
 use super::harm::{Harm, HarmKind, harms};
 use super::share::Share;
-use crate::recording::{Ailment, Client, Period, Recording, Requests, Stop, Subject};
+use crate::recording::{Ailment, Period, Recording, Stop, Subject};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
@@ -33,14 +35,23 @@ pub struct Outcome {
     pub seconds_without_changes: Measure,
     /// The slowest stop of a container, preferably of that workload.
     pub stop: Option<Stop>,
+    /// A stop that ended with SIGKILL, whether or not it was the slowest.
+    pub(crate) kill: Option<Stop>,
+    /// The failed requests of the rollouts that set the failure up and that repair it.
+    pub lost_in_setup: u64,
+    pub lost_in_repair: u64,
 }
 
 /// A cost that adds up over time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Measure {
     pub own: u64,
-    /// The same harm meanwhile that something else is charged with. It may hide more of its own.
+    /// The same harm meanwhile that has another cause.
     pub anyway: u64,
+    /// The part of that which may hide more of its own.
+    pub(crate) hidden: u64,
+    /// The requests that were open when the run ended, and that time out afterwards.
+    pub(crate) late: u64,
     pub still_grows: bool,
     /// Why a zero would prove nothing.
     pub gap: Option<Unmeasured>,
@@ -72,6 +83,10 @@ pub enum Unmeasured {
     NoData,
     /// A check asks something of all elements of an empty list.
     EmptyList,
+    /// A call or an entrance that podlab has assumed no longer exists, and its traffic still flows.
+    OutdatedModel,
+    /// The failure cannot happen to this object.
+    NoEffect,
     /// The failure lasts, so the cost would go on growing.
     Lasts,
     /// Something else has done the same harm meanwhile, and may hide the failure's.
@@ -79,12 +94,26 @@ pub enum Unmeasured {
 }
 
 /// Why a result is true, but may not be what the author meant to test.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Warning {
     /// A command started a rollout that never finished.
     StuckRollout,
     /// The commands found their objects already in the requested state.
     NothingChanged,
+    /// The failure did not have its direct effect.
+    NoEffect(Symptom),
+    /// The run ended while a timer of Kubernetes was running.
+    StillWaiting,
+    /// A check names this namespace, which does not exist.
+    UnknownNamespace(String),
+    /// A check follows a command that failed.
+    AfterFailedCommand,
+    /// A stand-in still calls the address that this setting had at the start.
+    OutdatedCall { workload: Arc<str>, setting: String },
+    /// A stand-in got no answer from this Service at the start, and does without it.
+    UnansweredCall { workload: Arc<str>, service: Arc<str> },
+    /// The file lists this quota after Pods that it would have refused.
+    LateQuota(Arc<str>),
 }
 
 impl Measure {
@@ -96,7 +125,7 @@ impl Measure {
         match self.gap {
             _ if self.own > 0 => Ok(self.own),
             Some(gap) => Err(gap),
-            None if self.anyway > 0 => Err(Unmeasured::Hidden),
+            None if self.hidden > 0 => Err(Unmeasured::Hidden),
             None => Ok(0),
         }
     }
@@ -106,8 +135,9 @@ impl Measure {
     pub(crate) fn against(self, limit: u64) -> Result<u64, Unmeasured> {
         match self.gap {
             _ if self.own > limit => Ok(self.own),
+            _ if self.own + self.late > limit => Ok(self.own + self.late),
             Some(gap) => Err(gap),
-            None if self.own + self.anyway > limit => Err(Unmeasured::Hidden),
+            None if self.own + self.hidden > limit => Err(Unmeasured::Hidden),
             None if self.still_grows => Err(Unmeasured::Lasts),
             None => Ok(self.own),
         }
@@ -122,23 +152,23 @@ impl Outcome {
         let own_outage = outages.iter().find(|(lane, _)| is_focus(**lane));
         let seconds_without_target = own_outage.map_or(0, |(_, time)| whole_seconds(*time));
 
-        let time = |ailment, subject: Option<Subject>| Measure {
-            own: share.times(ailment).into_values().max().map_or(0, whole_seconds),
-            anyway: subject.as_ref().map_or(0, |it| whole_seconds(share.time_anyway(it, ailment))),
-            still_grows: share.with(ailment).any(Spell::lasts),
-            gap: if subject.is_none() { Some(Unmeasured::NoWorkload) } else { None },
+        let time = |ailment, subject: Option<Subject>| {
+            let anyway =
+                subject.as_ref().map_or(0, |it| whole_seconds(share.time_anyway(it, ailment)));
+            Measure {
+                own: share.times(ailment).into_values().max().map_or(0, whole_seconds),
+                anyway,
+                hidden: anyway,
+                late: 0,
+                still_grows: share.with(ailment).any(Spell::lasts),
+                gap: if subject.is_none() { Some(Unmeasured::NoWorkload) } else { None },
+            }
         };
 
         let requests_sent = recording.requests_in(course.period).sent;
-        let is_aimed = share
-            .act
-            .plan
-            .as_ref()
-            .is_none_or(|it| !matches!(it.failure.target, Target::Master | Target::Cluster));
-        let is_unreached = !share.act.only_looks
-            && (is_aimed || seconds_without_target > 0)
-            && focus.is_some_and(|it| share.act.unreached.contains(it));
-        let requests_lost = requests_lost(share, course.period, is_unreached);
+        let requests_lost = requests_lost(share, course.period, focus);
+        let before = Period { from: SimTime::ZERO, to: share.period.from };
+        let after = Period { from: share.period.to, to: SimTime::MAX };
 
         Self {
             harms: harms(share, requests_lost.own, course.ending.is_ok()),
@@ -151,13 +181,15 @@ impl Outcome {
             is_open: matches!(course.ending, Ok(Ending::Open { .. })),
             requests_sent,
             latency_millis: latency(recording, course.period),
-            has_data: recording.has_data
-                || share.act.plan.as_ref().is_some_and(|it| it.failure.cost == Cost::Data),
+            has_data: watches_data(share),
             requests_lost,
             seconds_without_pod: time(Ailment::NoReadyPod, focus.cloned().map(Subject::Workload)),
             seconds_without_target,
             seconds_without_changes: time(Ailment::ReadOnly, Some(Subject::Api)),
             stop: share.stops.iter().max_by_key(|it| (is_focus(it.pod), it.took)).map(|it| **it),
+            kill: share.stops.iter().find(|stop| stop.was_killed).map(|stop| **stop),
+            lost_in_setup: share.lost(None, before),
+            lost_in_repair: share.lost(None, after),
         }
     }
 
@@ -182,31 +214,52 @@ pub(crate) fn latency(recording: &Recording, period: Period) -> Option<u64> {
     recording.clients.iter().filter_map(|it| it.latency_in(period)).max()
 }
 
-fn requests_lost(share: &Share<'_>, watched: Period, is_unreached: bool) -> Measure {
-    let clients = &share.recording.clients;
-    let own = clients.iter().map(|client| share.lost_by(client)).sum();
+/// A PVC alone proves nothing, since the program may never write to it.
+fn watches_data(share: &Share<'_>) -> bool {
+    let Share { recording, act, .. } = *share;
+    let hit =
+        share.stops.iter().map(|stop| stop.pod).chain(share.spells.iter().map(|spell| spell.lane));
+    let is_unwatched =
+        |key: &ObjectKey| recording.claimants.contains(key) && !recording.databases.contains(key);
 
+    act.plan.as_ref().is_some_and(|plan| plan.failure.cost == Cost::Data)
+        || !recording.databases.is_empty()
+            && !hit.filter_map(|lane| recording.workload_of(lane)).any(is_unwatched)
+}
+
+/// The workload that the act has broken, if no traffic passes through it.
+pub(super) fn unreached(share: &Share<'_>, focus: Option<&ObjectKey>) -> Option<ObjectKey> {
+    let Share { recording, act, .. } = *share;
+    let is_general = act
+        .plan
+        .as_ref()
+        .is_some_and(|plan| matches!(plan.failure.target, Target::Master | Target::Cluster));
+    let down =
+        share.with(Ailment::NoReadyPod).filter_map(|spell| recording.workload_of(spell.lane));
+    let broken = if is_general { Vec::from_iter(down) } else { Vec::from_iter(focus) };
+
+    let is_unreached = !act.only_looks && broken.iter().all(|workload| act.is_unreached(workload));
+    broken.first().filter(|_| is_unreached).map(|workload| (*workload).clone())
+}
+
+fn requests_lost(share: &Share<'_>, watched: Period, focus: Option<&ObjectKey>) -> Measure {
+    let own = share.lost(None, share.period);
     let gap = if own > 0 {
         None
     } else if share.recording.requests_in(watched).sent == 0 {
         Some(Unmeasured::NoVisitors)
-    } else if is_unreached {
-        Some(Unmeasured::Unreached)
     } else {
-        None
+        unreached(share, focus).map(|_| Unmeasured::Unreached)
     };
 
-    // Visitors also come to a Service that has never worked, which hides nothing of another one.
-    let all = share.recording.period();
-    let is_served = |requests: Requests| requests.lost < requests.sent;
-    let is_apart = |client: &Client| {
-        client.service.as_ref().is_some_and(|it| !share.act.aims.contains(it))
-            && !is_served(client.requests_in(all))
-            && is_served(share.recording.requests_in(all))
-    };
-    let anyway =
-        clients.iter().filter(|it| !is_apart(it)).map(|client| share.lost_anyway_by(client)).sum();
-    Measure { own, anyway, still_grows: share.with(Ailment::Losing).any(Spell::lasts), gap }
+    Measure {
+        own,
+        anyway: share.lost_anyway().map(|losses| losses.count).sum(),
+        hidden: share.lost_in_its_place(focus),
+        late: 0,
+        still_grows: share.with(Ailment::Losing).any(Spell::lasts),
+        gap,
+    }
 }
 
 /// To the nearest second, as costs are shown and compared.

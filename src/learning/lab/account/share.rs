@@ -4,30 +4,29 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::ObjectKey;
 
 use super::act::Act;
-use super::blame::{Blame, Owner, Spell, Strays};
-use crate::recording::{
-    Ailment, Client, Fact, LaneId, Line, Period, Recording, State, Stop, Subject,
-};
+use super::attribution::{Attribution, Losses, Owner, Spell};
+use crate::recording::{Ailment, Fact, LaneId, Line, Period, Recording, State, Stop, Subject};
 
 pub(super) struct Share<'a> {
     pub(super) recording: &'a Recording,
     pub(super) act: &'a Act,
+    /// The time between its setup and a separate repair.
+    pub(super) period: Period,
     pub(super) spells: Vec<Spell>,
     pub(super) lines: Vec<&'a Line>,
     pub(super) stops: Vec<&'a Stop>,
     pub(super) waits: Vec<&'a Line>,
     /// From its beginning until somebody acts next.
     turn: Period,
-    /// The spells within its turn that earlier acts or none are to blame for.
+    /// The spells within its turn that earlier acts or none have caused.
     pub(super) inherited: Vec<Spell>,
-    /// Those of later acts that may have lasted so long only because of this one.
-    prolonged: Vec<Spell>,
-    /// The spells of all acts in which one has made the losses of another worse.
-    worsenings: Vec<Spell>,
     /// Those in which a later act has taken Pods from a workload.
     later_shortages: Vec<Spell>,
     /// Those of all acts.
-    strays: &'a [Strays],
+    losses: &'a [Losses],
+    /// Whether it is a fault, such as a dead registry, that shows only when a later act needs what
+    /// it has broken.
+    is_latent: bool,
     owner: Owner,
 }
 
@@ -35,56 +34,51 @@ impl<'a> Share<'a> {
     pub(super) fn of(
         recording: &'a Recording,
         acts: &'a [Act],
-        blame: &'a Blame,
+        all: &'a Attribution,
         index: usize,
     ) -> Self {
-        let act = &acts[index];
+        let (act, period, owner) = (&acts[index], all.periods[index], Some(index));
         let others =
             acts.iter().enumerate().filter(|(other, it)| *other != index && !it.only_looks);
-        let instants = others.flat_map(|(_, other)| other.repairs.iter().chain([&other.at]));
+        let instants =
+            others.flat_map(|(_, other)| other.repairs.iter().chain([&other.started_at]));
         let next = instants.filter(|at| **at > act.last_at()).min();
         let turn = Period { from: act.at, to: next.copied().unwrap_or(recording.period().to) };
 
-        let is_earlier =
-            |owner: Owner| owner.is_none_or(|it| acts[it].at < act.at || act.only_looks);
         let such = |is_such: &dyn Fn(&Spell) -> bool| {
-            blame.spells.iter().copied().filter(is_such).collect()
+            Vec::from_iter(all.spells.iter().copied().filter(is_such))
         };
-        let mut lines = own(&recording.lines, &blame.lines, index);
-        lines.retain(|line| recording[line.lane].subject != Subject::Timeline);
+        let meets = |spell: &Spell, other: Period| {
+            spell.period.from < other.to && spell.period.to >= other.from
+        };
+        let spells = such(&|spell| spell.owner == owner && meets(spell, period));
+        let mut lines = own(&recording.lines, &all.lines, index);
+        lines.retain(|line| period.contains(line.at));
+        let mut stops = own(&recording.stops, &all.stops, index);
+        stops.retain(|stop| period.contains(stop.since));
 
-        // A fault such as a dead registry harms nothing until something else needs what it has broken.
-        let spells: Vec<Spell> = such(&|it| it.owner == Some(index));
-        let is_fault = recording
-            .lines_in(turn)
-            .iter()
-            .any(|it| it.at == act.at && matches!(it.fact, Fact::Fault { .. }));
-        let is_latent = is_fault && spells.is_empty() && act.repairs.is_empty();
-        let is_prolonged = |spell: &Spell| {
-            if spell.lasts() {
-                is_latent
-            } else {
-                act.repairs.iter().any(|at| spell.period.contains(*at))
-            }
-        };
+        let mut first_lines = recording.lines_in(turn).iter().take_while(|line| line.at == act.at);
         Self {
             recording,
             act,
+            period,
+            is_latent: spells.is_empty()
+                && first_lines.any(|line| matches!(line.fact, Fact::Fault { .. })),
             spells,
-            prolonged: such(&|it| it.owner > Some(index) && it.floor == 0 && is_prolonged(it)),
             lines,
-            stops: own(&recording.stops, &blame.stops, index),
-            waits: own(&recording.waits, &blame.waits, index),
+            stops,
+            waits: own(&recording.waits, &all.waits, index),
             turn,
-            strays: &blame.strays,
-            owner: Some(index),
-            inherited: such(&|it| {
-                is_earlier(it.owner) && it.period.from < turn.to && it.period.to > turn.from
+            losses: &all.losses,
+            owner,
+            inherited: such(&|spell| {
+                (spell.owner < owner || act.only_looks)
+                    && meets(spell, turn)
+                    && spell.period.to > turn.from
             }),
-            later_shortages: such(&|it| {
-                it.ailment == Ailment::FewReplicas && it.owner > Some(index)
+            later_shortages: such(&|spell| {
+                spell.ailment == Ailment::FewReplicas && spell.owner > owner
             }),
-            worsenings: such(&|it| it.ailment == Ailment::Losing && it.floor > 0),
         }
     }
 
@@ -179,59 +173,59 @@ impl<'a> Share<'a> {
         lines
     }
 
-    /// What one client has lost because of it.
-    pub(super) fn lost_by(&self, client: &Client) -> u64 {
-        let unclaimed =
-            |period| client.requests_in(period).lost - self.strays(client, period, &|_| true);
-        let own = self.spells.iter().filter(|spell| spell.lane == client.lane);
-        let in_spells =
-            own.map(|spell| self.apart_from_worsenings(spell, spell.period, &unclaimed));
-        in_spells.sum::<u64>() + self.own_strays(client, self.recording.period())
+    /// The failed requests that it has caused, of one client or of all, within a period.
+    pub(super) fn lost(&self, client: Option<usize>, period: Period) -> u64 {
+        let own = self.losses.iter().filter(|losses| {
+            losses.owner == self.owner
+                && period.contains(losses.period.from)
+                && client.is_none_or(|client| client == losses.client)
+        });
+        own.map(|losses| losses.count).sum()
     }
 
-    /// The losses that others are charged with, and among which its own may be hidden.
-    pub(super) fn lost_anyway_by(&self, client: &Client) -> u64 {
-        let unclaimed =
-            |period| client.requests_in(period).lost - self.strays(client, period, &|_| true);
-        let foreign = |period| client.requests_in(period).lost - self.own_strays(client, period);
-
-        let mut lost = 0;
-        for spell in self.inherited.iter().filter(|spell| spell.lane == client.lane) {
-            lost += self.apart_from_worsenings(spell, spell.period.within(self.turn), &foreign);
-        }
-        for spell in self.prolonged.iter().filter(|spell| spell.lane == client.lane) {
-            lost += self.apart_from_worsenings(spell, spell.period, &foreign);
-        }
-        for spell in self.spells.iter().filter(|spell| spell.lane == client.lane) {
-            lost +=
-                foreign(spell.period) - self.apart_from_worsenings(spell, spell.period, &unclaimed);
-        }
-        lost
+    /// The failed requests during its turn that have another cause.
+    pub(super) fn lost_anyway(&self) -> impl Iterator<Item = &Losses> {
+        let repaired_at = self.act.repairs.first().copied().unwrap_or(SimTime::MAX);
+        let in_effect = Period { from: self.act.at, to: repaired_at };
+        self.losses.iter().filter(move |losses| {
+            if losses.owner > self.owner && !self.act.only_looks {
+                return self.is_latent && in_effect.contains(losses.period.from);
+            }
+            self.turn.contains(losses.period.from) && losses.owner != self.owner
+        })
     }
 
-    /// Counts within a part of a spell, except while another act has made it worse.
-    fn apart_from_worsenings(
-        &self,
-        spell: &Spell,
-        part: Period,
-        count: &dyn Fn(Period) -> u64,
-    ) -> u64 {
-        let worse =
-            self.worsenings.iter().filter(|it| it.lane == spell.lane && it.floor > spell.floor);
-        count(part) - worse.map(|it| count(it.period.within(part))).sum::<u64>()
-    }
+    /// Those of them among which its own may be hidden, because they failed at the same Service
+    /// while it was at work.
+    pub(super) fn lost_in_its_place(&self, focus: Option<&ObjectKey>) -> u64 {
+        let Self { recording, act, .. } = *self;
+        let backend = focus.filter(|_| act.is_narrow()).map(|workload| act.backends.get(workload));
+        let is_own = |client: usize| {
+            let service = recording.clients[client].service.as_ref();
+            service
+                .zip(backend.flatten())
+                .is_some_and(|(key, backend)| backend.services.contains(key))
+        };
+        let has_own_client = (0..recording.clients.len()).any(is_own);
 
-    fn own_strays(&self, client: &Client, period: Period) -> u64 {
-        self.strays(client, period, &|owner| owner == self.owner)
-    }
+        // Visitors also come to a Service that has never worked, which hides nothing of another one.
+        let all = recording.period();
+        let is_served = |client: usize| {
+            let requests = recording.clients[client].requests_in(all);
+            requests.lost < requests.sent
+        };
+        let is_any_served = (0..recording.clients.len()).any(is_served);
+        let may_hide = |client: usize| match backend {
+            Some(None) => false,
+            _ if is_own(client) || recording.clients[client].service.is_none() => true,
+            _ => !has_own_client && (is_served(client) || !is_any_served),
+        };
 
-    fn strays(&self, client: &Client, period: Period, is_counted: &dyn Fn(Owner) -> bool) -> u64 {
-        let later = &self.strays[self.strays.partition_point(|it| it.at < period.from)..];
-        let within = later.iter().take_while(|it| it.at < period.to);
-        within
-            .filter(|it| it.client == client.lane && is_counted(it.owner))
-            .map(|it| it.count)
-            .sum()
+        let end = self.spells.iter().map(|spell| spell.period.to).fold(act.last_at(), SimTime::max);
+        let is_at_work =
+            |losses: &&Losses| self.is_latent || act.only_looks || losses.period.from <= end;
+        let hiding = self.lost_anyway().filter(is_at_work).filter(|losses| may_hide(losses.client));
+        hiding.map(|losses| losses.count).sum()
     }
 
     /// For how long each lane has had an ailment because of it.
@@ -248,7 +242,6 @@ impl<'a> Share<'a> {
         let such = self
             .inherited
             .iter()
-            .chain(&self.prolonged)
             .filter(|it| it.ailment == ailment && self.recording[it.lane].subject == *subject);
         such.fold(SimDuration::ZERO, |sum, spell| sum + self.time_of(spell, self.turn))
     }
@@ -259,7 +252,7 @@ impl<'a> Share<'a> {
         let is_reached = self
             .recording
             .workload_of(spell.lane)
-            .is_some_and(|it| !self.act.unreached.contains(it));
+            .is_some_and(|workload| !self.act.is_unreached(workload));
         if spell.ailment != Ailment::NoReadyPod || !is_reached {
             return period.length();
         }

@@ -1,4 +1,6 @@
 //! The rules of an account, on made-up recordings. Times are in seconds.
+//!
+//! Overlapping acts require a cluster to replay, so `tests/it/lab/attribution.rs` tests them.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, ObjectKey};
@@ -8,8 +10,8 @@ use serde_json::{Value, json};
 use super::ending::Inquiry;
 use super::{Account, Act, Ending, HarmKind, Measure, Unmeasured};
 use crate::recording::{
-    Client, Count, Fact, LaneId, Loss, Machine, Phase, PodState, Recording, Replicas, Requests,
-    State, Subject, Timeouts, Who,
+    Client, Count, Fact, LaneId, Loss, Phase, PodState, Recording, Replicas, Requests, State,
+    Subject, Who,
 };
 use crate::verdict::judge;
 
@@ -35,6 +37,7 @@ fn pod(phase: Phase) -> State {
         status: "Running".into(),
         is_ready,
         is_deleted: false,
+        is_cut_off: false,
         restarts: 0,
         node: Some("node-1".into()),
     })
@@ -43,7 +46,13 @@ fn pod(phase: Phase) -> State {
 /// A command that names these workloads, and ends at once.
 fn command(seconds: u64, names: &[&str]) -> Act {
     let aims = names.iter().map(|name| workload(name)).collect();
-    Act { at: at(seconds), done_at: Some(at(seconds)), aims, ..Act::default() }
+    Act {
+        started_at: at(seconds),
+        at: at(seconds),
+        done_at: Some(at(seconds)),
+        aims,
+        ..Act::default()
+    }
 }
 
 /// Five minutes of a cluster whose workloads want two Pods each.
@@ -70,7 +79,7 @@ impl Day {
     fn with(mut self, name: &str, counts: &[(u64, u32)]) -> Self {
         let lane = self.lane(name);
         for (seconds, count) in counts {
-            self.0.set(at(*seconds), lane, ready(*count), None);
+            self.0.set(at(*seconds), lane, ready(*count));
         }
         self
     }
@@ -86,7 +95,7 @@ impl Day {
             } else {
                 State::Losing { how: Loss::Refused, is_total: lost == 10 }
             };
-            self.0.set(at(second), lane, state, None);
+            self.0.set(at(second), lane, state);
             requests = Requests { sent: requests.sent + 10, lost: requests.lost + lost };
             counts.push(Count { at: at(second), requests });
         }
@@ -99,7 +108,6 @@ impl Day {
             service: None,
             patience,
             counts,
-            timeouts: Vec::new(),
             durations: Vec::new(),
         });
         self
@@ -107,10 +115,6 @@ impl Day {
 
     fn accounts(&self, acts: &[Act]) -> Vec<Account> {
         Account::of_each(&self.0, acts, &mut Inquiry { why: &mut |_| None, is_final: false })
-    }
-
-    fn recoveries(&self, acts: &[Act]) -> Vec<Option<u64>> {
-        self.accounts(acts).iter().map(|it| Some(it.outcome.recovered_after?.as_secs())).collect()
     }
 }
 
@@ -129,85 +133,6 @@ fn each_course_of_a_workload_has_its_harms() {
         let found = Vec::from_iter(account.outcome.harms.iter().map(|it| it.kind.clone()));
         assert_eq!(found, harms, "{counts:?}");
     }
-}
-
-#[test]
-fn an_act_has_recovered_when_what_it_made_worse_is_as_before() {
-    for (counts, recoveries) in [
-        (&[(10, 1), (12, 2), (50, 1), (55, 2)][..], [Some(2), Some(5)]),
-        (&[(10, 1), (50, 0), (55, 1)], [None, Some(5)]),
-        (&[(10, 1), (50, 0)], [None, None]),
-        // The second is the cure, and is judged by what it has found.
-        (&[(10, 1), (58, 2)], [Some(48), Some(8)]),
-        (&[(10, 1)], [None, None]),
-    ] {
-        let acts = [command(10, &["web"]), command(50, &["web"])];
-        assert_eq!(Day::new().with("web", counts).recoveries(&acts), recoveries, "{counts:?}");
-    }
-}
-
-#[test]
-fn late_harm_belongs_to_the_release_and_not_to_what_was_done_in_between() {
-    let day = Day::new()
-        .with("web", &[(10, 1), (12, 2), (80, 0), (85, 2)])
-        .with("db", &[(30, 1), (33, 2)]);
-    let look = Act { only_looks: true, ..command(79, &["web"]) };
-    let accounts = day.accounts(&[command(10, &["web"]), command(30, &["db"]), look]);
-
-    let outages = Vec::from_iter(accounts.iter().map(|it| it.outcome.seconds_without_pod.own));
-    assert_eq!(outages, [5, 0, 0]);
-}
-
-#[test]
-fn a_pod_that_is_given_up_late_belongs_to_the_failure_of_its_node() {
-    let mut day = Day::new().with("web", &[(30, 1), (32, 2)]);
-    let node =
-        day.0.lane_from(Subject::Node("node-1".into()), None, State::Machine(Machine::Ready));
-    let (victim, web) = (day.pod("web", 1), day.lane("web"));
-    day.0.set(at(10), node, State::Machine(Machine::CutOff), None);
-    day.0.set(at(60), victim, pod(Phase::Failing), Some(node));
-    day.0.set(at(60), web, ready(1), Some(victim));
-
-    assert_eq!(day.recoveries(&[command(10, &[]), command(30, &["web"])]), [None, Some(2)]);
-}
-
-#[test]
-fn every_lost_request_is_charged_once_and_the_other_act_knows_of_it() {
-    for (rates, own, anyway) in [
-        (&[(10, 10), (13, 0), (50, 5), (52, 0)][..], [30, 10], [0, 0]),
-        // The second comes while all is lost already.
-        (&[(10, 10), (60, 0)], [500, 0], [0, 100]),
-        // It turns the loss of some into that of all.
-        (&[(10, 2), (50, 10), (60, 2), (70, 0)], [100, 100], [100, 20]),
-        // No act explains what has begun before both.
-        (&[(5, 10), (20, 0)], [0, 0], [100, 0]),
-    ] {
-        let accounts = Day::new().losing(rates).accounts(&[command(10, &[]), command(50, &[])]);
-        let lost = [0, 1].map(|index| accounts[index].outcome.requests_lost);
-        assert_eq!((lost.map(|it| it.own), lost.map(|it| it.anyway)), (own, anyway), "{rates:?}");
-    }
-}
-
-#[test]
-fn a_dead_node_keeps_its_requests_when_a_later_act_loses_the_rest() {
-    let mut day = Day::new().losing(&[(11, 5), (20, 10), (30, 0)]);
-    let node =
-        day.0.lane_from(Subject::Node("node-1".into()), None, State::Machine(Machine::Ready));
-    day.0.set(at(10), node, State::Machine(Machine::Off), None);
-    let pod = day.pod("web", 1);
-    day.0.clients[0].timeouts.extend((11..30).map(|it| Timeouts { at: at(it), pod, count: 5 }));
-
-    let accounts = day.accounts(&[command(10, &[]), command(20, &["web"])]);
-    assert_eq!([0, 1].map(|it| accounts[it].outcome.requests_lost.own), [95, 50]);
-}
-
-#[test]
-fn losses_that_outlast_a_repair_pass_to_the_failure_that_is_left() {
-    let day = Day::new().with("db", &[(20, 0), (90, 2)]).losing(&[(10, 10), (90, 0)]);
-    let repaired = Act { repairs: vec![at(30)], ..command(10, &[]) };
-    let accounts = day.accounts(&[repaired, command(20, &["db"])]);
-
-    assert_eq!([0, 1].map(|it| accounts[it].outcome.requests_lost.own), [200, 600]);
 }
 
 #[test]
@@ -248,14 +173,17 @@ fn like_facts_share_a_line_and_later_ones_are_counted() {
 
 #[test]
 fn a_figure_within_its_limit_counts_only_if_nothing_can_hide_more() {
-    for (own, anyway, still_grows, gap, expected) in [
+    for (own, hidden, still_grows, gap, expected) in [
         (3, 2, false, None, Ok(3)),
         (3, 3, false, None, Err(Unmeasured::Hidden)),
         (3, 0, true, None, Err(Unmeasured::Lasts)),
         (6, 9, true, None, Ok(6)),
         (0, 0, false, Some(Unmeasured::Unreached), Err(Unmeasured::Unreached)),
     ] {
-        assert_eq!(Measure { own, anyway, still_grows, gap }.against(5), expected);
+        assert_eq!(
+            Measure { own, anyway: hidden, hidden, late: 0, still_grows, gap }.against(5),
+            expected
+        );
     }
 }
 
@@ -263,7 +191,7 @@ fn a_figure_within_its_limit_counts_only_if_nothing_can_hide_more() {
 fn no_expectation_is_met_because_nothing_has_happened() {
     let first_gap = |day: &Day, act: Act, expected: Value| {
         let expected: Expectation = serde_json::from_value(expected).unwrap();
-        judge(&expected, Some(&day.accounts(&[act])[0]), None)[0].measured.err()
+        judge(&expected, Some(&day.accounts(&[act])[0]), None, 0)[0].measured.err()
     };
     let (act, none_lost) = (|| command(10, &[]), || json!({"requestsLost": 0}));
 
@@ -291,7 +219,7 @@ fn no_expectation_is_met_because_nothing_has_happened() {
         blocked.lane("web"),
         Replicas { wanted: 2, ready: 2, open_rollouts: 1, ..Replicas::default() },
     );
-    blocked.0.set(at(10), web, State::Replicas(stuck), None);
+    blocked.0.set(at(10), web, State::Replicas(stuck));
     assert_eq!(first_gap(&blocked, act(), none_lost()), None);
     assert_eq!(blocked.accounts(&[act()])[0].warning, Some(super::Warning::StuckRollout));
     assert_eq!(first_gap(&blocked, act(), json!({"requestsLost": 0, "recovered": false})), None);

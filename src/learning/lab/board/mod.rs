@@ -9,15 +9,18 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::ObjectKey;
-use podlab_scenario::board::{self, Challenge, LinkedTrials, Trials};
+use podlab_scenario::board::{self, LinkedTrials, Trials};
 use podlab_scenario::failure::{self, Group, Plan};
 use podlab_scenario::{Lesson, Scenario};
 use serde_json::Value;
 
 use crate::account::Account;
-use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
-use crate::verdict::{self, Verdict};
+use crate::comparison::Series;
+use crate::experiment::Programme;
+use crate::trial::{LabError, Recipe};
+use crate::verdict::Verdict;
 pub use rules::Breach;
+pub(crate) use rules::is_exceeded;
 
 /// So much is simulated at each observation of the lesson: some milliseconds of work.
 const STEPS_PER_OBSERVATION: u64 = 3_000;
@@ -35,8 +38,6 @@ pub struct Board {
     asked_at: SimTime,
     settings: Arc<[(ObjectKey, Value)]>,
     phase: Phase,
-    /// At how many instants the present failure has been survived.
-    instants_survived: usize,
     /// One for each challenge that has been tried, in their order.
     pub results: Vec<Result<Arc<Tried>, LabError>>,
 }
@@ -44,7 +45,7 @@ pub struct Board {
 #[derive(Clone)]
 enum Phase {
     Settling(Box<Cluster>),
-    Trying { start: Arc<Cluster>, running: Option<(Arc<Plan>, Box<Rehearsal>)> },
+    Trying { start: Arc<Cluster>, running: Option<Box<Series>> },
     Void(Breach),
     Over,
 }
@@ -57,6 +58,12 @@ pub struct Tried {
 }
 
 impl Tried {
+    fn of(run: &Programme) -> Result<Self, LabError> {
+        let (account, item) = (run.only_account()?.clone(), &run.items[0]);
+        let plan = Arc::new(item.plan().expect("a challenge is a failure").clone());
+        Ok(Self { plan, account, verdicts: item.verdicts() })
+    }
+
     #[must_use]
     pub fn is_survived(&self) -> bool {
         self.verdicts.iter().all(Verdict::is_met)
@@ -79,7 +86,6 @@ impl Board {
                 Some(part) => Phase::Void(Breach::Guard(part)),
                 None => Phase::Settling(Box::new(cluster.clone())),
             },
-            instants_survived: 0,
             results: Vec::new(),
         })
     }
@@ -107,66 +113,35 @@ impl Board {
         }
     }
 
-    fn try_next(
-        &mut self,
-        start: Arc<Cluster>,
-        running: Option<(Arc<Plan>, Box<Rehearsal>)>,
-    ) -> Phase {
-        let scenario = Arc::clone(&self.scenario);
-        let Some((_, challenge)) = board::challenges(&scenario).nth(self.results.len()) else {
+    fn try_next(&mut self, start: Arc<Cluster>, running: Option<Box<Series>>) -> Phase {
+        let scenario = &self.scenario;
+        let Some((_, challenge)) = board::challenges(scenario).nth(self.results.len()) else {
             return Phase::Over;
         };
 
-        let delay = INSTANTS[self.instants_survived];
-        let running = running.map_or_else(|| rehearsal(&scenario, challenge, &start, delay), Ok);
-        let result = match running {
-            Err(error) => Err(error),
-            Ok((plan, mut rehearsal)) => {
-                let progress = rehearsal.advance(STEPS_PER_OBSERVATION);
+        let mut series = running.unwrap_or_else(|| {
+            let recipe =
+                Recipe::of_failure(scenario, challenge.wanted.clone(), Some(challenge.expect));
+            let series = Series::in_cluster(recipe.brief(SimDuration::ZERO), &start);
+            Box::new(series.until(|run| !Tried::of(run).is_ok_and(|tried| tried.is_survived())))
+        });
+        series.advance(STEPS_PER_OBSERVATION);
 
-                // A script that the learner has left running runs in the copy too.
-                let breach = rules::quota_breach(&scenario, rehearsal.cluster());
-                let is_foreign =
-                    |it: &Breach| plan.failure.group != Group::Quotas && !it.may_pass();
-                if let Some(breach) = breach.filter(is_foreign) {
-                    self.results.clear();
-                    return Phase::Void(breach);
-                }
-
-                let Some(ended) = progress.transpose() else {
-                    return Phase::Trying { start, running: Some((plan, rehearsal)) };
-                };
-                ended.map(|account| {
-                    let verdicts = verdict::judge(&challenge.expect, Some(&account), Some(&plan));
-                    Arc::new(Tried { plan, account, verdicts })
-                })
-            }
-        };
-
-        if result.as_ref().is_ok_and(|it| it.is_survived())
-            && self.instants_survived + 1 < INSTANTS.len()
-        {
-            self.instants_survived += 1;
-        } else {
-            self.instants_survived = 0;
-            self.results.push(result);
+        // A script that the learner has left running runs in the copy too.
+        let failure = failure::find(scenario, &challenge.wanted.failure);
+        let is_about_quota = failure.is_ok_and(|failure| failure.group == Group::Quotas);
+        let breach = series.cluster().and_then(|copy| rules::quota_breach(scenario, copy));
+        if let Some(breach) = breach.filter(|breach| !is_about_quota && !breach.may_pass()) {
+            self.results.clear();
+            return Phase::Void(breach);
         }
+
+        if !series.is_over() {
+            return Phase::Trying { start, running: Some(series) };
+        }
+        self.results.push(series.finish_for_last().and_then(Tried::of).map(Arc::new));
         Phase::Trying { start, running: None }
     }
-}
-
-fn rehearsal(
-    scenario: &Scenario,
-    Challenge { wanted, .. }: &Challenge,
-    cluster: &Cluster,
-    delay: SimDuration,
-) -> Result<(Arc<Plan>, Box<Rehearsal>), LabError> {
-    let plan = failure::find(scenario, &wanted.failure)
-        .and_then(|failure| Plan::new(failure, cluster, wanted.target.as_deref()))
-        .map_err(|error| LabError::Refused(error.to_string()))?;
-    let plan = Arc::new(plan);
-    let rehearsal = Rehearsal::after(delay, cluster, &plan).repaired_after(wanted.lasts);
-    Ok((plan, Box::new(rehearsal)))
 }
 
 impl Trials for Board {

@@ -88,11 +88,15 @@ pub(super) fn quota_breach(scenario: &Scenario, cluster: &Cluster) -> Option<Bre
         {
             Some(Breach::QuotaChanged(key))
         } else {
-            let is_exceeded =
-                hard().any(|(name, it)| amount(&quota["status"]["used"][name]) > amount(it));
-            is_exceeded.then_some(Breach::QuotaExceeded(key))
+            is_exceeded(&quota).then_some(Breach::QuotaExceeded(key))
         }
     })
+}
+
+/// Whether a ResourceQuota counts more of some resource than it allows.
+pub(crate) fn is_exceeded(quota: &Value) -> bool {
+    let mut limits = quota["spec"]["hard"].as_object().into_iter().flatten();
+    limits.any(|(name, hard)| amount(&quota["status"]["used"][name]) > amount(hard))
 }
 
 fn amount(value: &Value) -> Option<i64> {

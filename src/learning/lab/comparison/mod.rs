@@ -1,28 +1,43 @@
-//! The same failure with nothing changed and with each of its protections, and what follows from that.
+//! The same failure with nothing changed and with each of its fixes, and what follows from that.
+//!
+//! Each row is a [`Series`] of trials, and a [`Scale`] says which is better. [`variants`] does the
+//! same for the timeline of a file.
 
+mod scale;
 mod series;
+mod setup;
+pub mod suggestions;
+pub mod variants;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
-use podlab_cluster::Cluster;
-use podlab_engine::Sort;
+use podlab_cluster::{Cluster, cache_image, stand_ins};
 use podlab_model::ObjectKey;
-use podlab_scenario::Scenario;
-use podlab_scenario::failure::{Cost, Plan, Protection};
+use podlab_scenario::failure::{Change, Cost, Plan, Protection, Script, Target};
+use podlab_scenario::format::Duration;
+use podlab_scenario::{Run, Scenario, assumptions};
 
-use crate::account::{HarmKind, Outcome, whole_seconds};
-use series::Conditions;
+use crate::account::{CALM, HarmKind, Outcome, PATIENCE};
+use crate::experiment::Programme;
+use crate::production::with_visitors;
+use crate::recorder::{LASTING_KINDS, is_rolled_out};
+use crate::trial::{LabError, Recipe};
+use crate::variant::with_masters;
+pub use scale::{Effect, Range, Scale};
+use scale::{is_harmless, lasts, was_killed};
 pub use series::Series;
+use setup::Setup;
 
-/// So many lost requests are more than the few that chance adds or takes away.
-const CLEAR_LOSS: u64 = 20;
+/// The instant moves a cost by 10 s at most, and rows count as equal within a tenth. So after an
+/// outage of this length, further instants are needed only to call a row harmless.
+const LONG_OUTAGE_SECONDS: u64 = 200;
 
 #[derive(Clone)]
 pub struct Comparison {
     /// What the failure has cost in its account.
     pub baseline: Outcome,
     /// The same again, under the conditions of the alternatives.
-    pub unchanged: Series,
+    unchanged: Row,
     pub alternatives: Vec<Alternative>,
     conditions: Arc<Conditions>,
 }
@@ -30,21 +45,25 @@ pub struct Comparison {
 #[derive(Clone)]
 pub struct Alternative {
     pub protection: Protection,
-    pub series: Series,
+    pub row: Row,
 }
 
-/// The least and the most that a failure has cost at its instants, in requests or in seconds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Range {
-    pub least: u64,
-    pub most: u64,
+#[derive(Clone)]
+pub struct Row {
+    series: Series,
+    /// Read from the series when it has ended.
+    result: OnceLock<Result<Vec<Outcome>, LabError>>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
-    Better,
-    Same,
-    Worse,
+/// What all rows of a comparison have in common.
+struct Conditions {
+    scenario: Arc<Scenario>,
+    before: Cluster,
+    plan: Arc<Plan>,
+    /// If one row has to replace the Pods, all do.
+    replaces_pods: bool,
+    /// Whether some nodes have been given the images of the workload.
+    has_cached_images: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -70,6 +89,105 @@ pub enum Conclusion<'c> {
     NothingOffered,
 }
 
+impl Conditions {
+    fn new(scenario: Arc<Scenario>, mut before: Cluster, plan: Arc<Plan>) -> Self {
+        let protections = plan.failure.protections.iter().filter(|it| it.after.is_none());
+        let replaces_pods = protections.flat_map(|it| &it.run).any(Change::is_to_template);
+
+        // A rollout leaves the image on another node. The next Pod would then start sooner or later
+        // by chance, and that would look like the doing of the protection.
+        let mut has_cached_images = false;
+        for image in plan.site.images().filter(|_| replaces_pods) {
+            has_cached_images |= cache_image(&mut before, image);
+        }
+        Self { scenario, before, plan, replaces_pods, has_cached_images }
+    }
+
+    /// `fix` is put in place before the failure, together with the failure's own preparation.
+    fn setup(&self, fix: Option<&Protection>) -> Result<Setup, LabError> {
+        let Self { scenario, before, plan, .. } = self;
+        let changes = [&plan.failure.prepare[..], fix.map_or(&[], |fix| &fix.run)].concat();
+
+        if let Some(masters) = fix.and_then(|fix| fix.masters) {
+            let run = Run::open(with_masters(scenario, before, masters)?, before.seed().0);
+            let run = run.map_err(|error| LabError::Refused(error.to_string()))?;
+            // What podlab has assumed and added is not in the scenario.
+            let mut cluster = run.cluster().clone();
+            if stand_ins::assumed(before).is_some() {
+                assumptions::prepare(&mut cluster).map_err(LabError::Refused)?;
+            }
+            if let Some(load) = before.loads().first() {
+                cluster = with_visitors(&cluster, None, Some(&load.spec.path));
+            }
+            return Ok(Setup::by_script(
+                scenario,
+                &cluster,
+                plan,
+                Script::to_protect(plan, &changes),
+            ));
+        }
+
+        // It would wait for its rollout in vain, and the wait would be the earlier failure's.
+        let workload = plan.site.workload_key().and_then(|key| before.object(&key));
+        let script = match workload.filter(|workload| !is_rolled_out(workload)) {
+            Some(stuck) if fix.is_some() => {
+                return Err(LabError::BrokenBefore(stuck.name().into()));
+            }
+            None if self.replaces_pods => Script::to_roll_out(plan, &changes),
+            _ if changes.is_empty() => return Ok(Setup::Ready(before.clone())),
+            _ => Script::to_protect(plan, &changes),
+        };
+        Ok(Setup::by_script(scenario, before, plan, script))
+    }
+
+    fn row(self: &Arc<Self>, protection: Option<&Protection>, baseline: &Outcome) -> Row {
+        let fix = protection.filter(|protection| protection.after.is_none()).cloned();
+        let has_other_masters = fix.as_ref().is_some_and(|fix| fix.masters.is_some());
+        let mut plan =
+            if has_other_masters { self.plan.anywhere() } else { Plan::clone(&self.plan) };
+        plan.failure.prepare.clear();
+        // It waits for late harm as long as that took to come in the baseline.
+        plan.failure.watch =
+            plan.failure.watch.max(Some(Duration(baseline.lull.min(PATIENCE) + CALM)));
+
+        // A cure takes the place of the failure's own repair.
+        let delay = protection.and_then(|cure| cure.after);
+        if let Some(cure) = protection.filter(|_| delay.is_some()) {
+            plan.failure.undo.clone_from(&cure.run);
+        }
+
+        let recipe = Recipe::of_plan(&self.scenario, Arc::new(plan), delay.map(|delay| delay.0));
+        let (conditions, is_long) =
+            (Arc::clone(self), baseline.seconds_without_target >= LONG_OUTAGE_SECONDS);
+        let series =
+            Series::new(recipe.brief(baseline.watched), move || conditions.setup(fix.as_ref()));
+        let is_decisive = move |run: &Programme| match run.only_account() {
+            Ok(account) => is_long && !account.outcome.is_harmless(),
+            Err(_) => true,
+        };
+        Row { series: series.until(is_decisive), result: OnceLock::new() }
+    }
+}
+
+impl Row {
+    /// One outcome for each instant, or why it could not be tried. `None` while it runs.
+    #[must_use]
+    pub fn result(&self) -> Option<Result<&[Outcome], &LabError>> {
+        let runs = self.series.result()?;
+        let outcome = |run: &Programme| Ok(run.only_account()?.outcome.clone());
+        let result = self
+            .result
+            .get_or_init(|| runs.map_err(LabError::clone)?.iter().map(outcome).collect());
+        Some(result.as_deref())
+    }
+
+    /// `None` while it runs, and if it could not be tried.
+    #[must_use]
+    pub fn outcomes(&self) -> Option<&[Outcome]> {
+        self.result()?.ok()
+    }
+}
+
 impl Comparison {
     /// `before` is the cluster of `scenario` before the failure was prepared.
     #[must_use]
@@ -79,26 +197,27 @@ impl Comparison {
         plan: Arc<Plan>,
         baseline: Outcome,
     ) -> Self {
-        let conditions =
-            Arc::new(Conditions::new(scenario, before.clone(), plan, baseline.clone()));
+        let conditions = Arc::new(Conditions::new(scenario, before.clone(), plan));
         let alternatives =
-            Vec::from_iter(conditions.plan.failure.protections.iter().map(|it| Alternative {
-                protection: it.clone(),
-                series: Series::new(&conditions, Some(it.clone())),
+            Vec::from_iter(conditions.plan.failure.protections.iter().map(|protection| {
+                Alternative {
+                    protection: protection.clone(),
+                    row: conditions.row(Some(protection), &baseline),
+                }
             }));
-        Self { baseline, unchanged: Series::new(&conditions, None), alternatives, conditions }
+        Self { unchanged: conditions.row(None, &baseline), baseline, alternatives, conditions }
     }
 
     /// The series that have not ended, in order. Without an alternative there is nothing to run.
     pub fn open_series(&mut self) -> impl Iterator<Item = &mut Series> + Send {
         let unchanged = (!self.alternatives.is_empty()).then_some(&mut self.unchanged);
-        let others = self.alternatives.iter_mut().map(|it| &mut it.series);
-        unchanged.into_iter().chain(others).filter(|series| series.result.is_none())
+        let rows = unchanged.into_iter().chain(self.alternatives.iter_mut().map(|it| &mut it.row));
+        rows.map(|row| &mut row.series).filter(|series| !series.is_over())
     }
 
     #[must_use]
     pub fn is_complete(&self) -> bool {
-        self.alternatives.iter().all(|it| it.series.result.is_some())
+        self.alternatives.iter().all(|alternative| alternative.row.series.is_over())
     }
 
     /// Whether the failure has done no harm so far, and the copies have yet to confirm that.
@@ -124,137 +243,64 @@ impl Comparison {
     #[must_use]
     pub fn is_faster_than_account(&self) -> bool {
         self.conditions.has_cached_images
-            && self.effect_on_size(std::slice::from_ref(&self.baseline)) == Effect::Worse
+            && self.scale().effect_on_size(std::slice::from_ref(&self.baseline)) == Effect::Worse
     }
 
-    /// The workload whose harm alone the rows count, if they leave its neighbours out.
+    /// The workload that the fixes change, if a failed node has hit others too.
     #[must_use]
-    pub fn sole_workload(&self) -> Option<&ObjectKey> {
-        Some(&self.conditions.alone.as_ref()?.workload)
+    pub fn protected_workload(&self) -> Option<ObjectKey> {
+        let plan = &self.conditions.plan;
+        let own = plan.site.focus().filter(|_| plan.failure.target == Target::Node)?;
+        let mut hit = self.baseline.harms.iter().filter_map(|harm| harm.object.as_ref());
+        hit.any(|key| *key != own && LASTING_KINDS.contains(&key.kind)).then_some(own)
     }
 
-    /// The other workloads that had no ready Pod in the account, and that the rows leave out.
+    /// The other workloads that a failed node has taken down, and that these fixes do not protect.
     #[must_use]
     pub fn neighbours(&self) -> Vec<&ObjectKey> {
-        let Some(own) = self.sole_workload() else { return Vec::new() };
-        let outages =
-            self.baseline.harms.iter().filter(|it| matches!(it.kind, HarmKind::NoReadyPod { .. }));
-        outages.filter_map(|it| it.object.as_ref()).filter(|it| *it != own).collect()
+        let plan = &self.conditions.plan;
+        let own = plan.site.focus();
+        let outages = self.baseline.harms.iter().filter(|harm| {
+            plan.failure.target == Target::Node
+                && matches!(harm.kind, HarmKind::NoReadyPod { .. })
+                && harm.object != own
+        });
+        outages.filter_map(|harm| harm.object.as_ref()).collect()
     }
 
     /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
-    #[must_use]
-    pub fn reference(&self) -> &[Outcome] {
+    fn reference(&self) -> &[Outcome] {
         self.unchanged.outcomes().unwrap_or(std::slice::from_ref(&self.baseline))
     }
 
     /// Those that are known so far, with the reference.
     pub fn rows(&self) -> impl Iterator<Item = &[Outcome]> {
-        self.alternatives.iter().filter_map(|it| it.series.outcomes()).chain([self.reference()])
-    }
-
-    /// What to compare by.
-    #[must_use]
-    pub fn cost(&self) -> Cost {
-        cost_to_compare(self.conditions.plan.failure.cost, self.reference(), self.rows().flatten())
+        self.alternatives.iter().filter_map(|it| it.row.outcomes()).chain([self.reference()])
     }
 
     #[must_use]
-    pub fn range(&self, outcomes: &[Outcome]) -> Range {
-        let cost = self.cost();
-        let sizes = outcomes.iter().map(|it| size(cost, &self.baseline, it));
-        Range { least: sizes.clone().fold(u64::MAX, u64::min), most: sizes.fold(0, u64::max) }
+    pub fn scale(&self) -> Scale<'_> {
+        Scale::new(
+            self.conditions.plan.failure.cost,
+            &self.baseline,
+            self.reference(),
+            self.rows().flatten(),
+        )
     }
 
-    /// The outcome of the middle size.
-    #[must_use]
-    pub fn typical(&self, outcomes: &[Outcome]) -> Outcome {
-        let (cost, mut sorted) = (self.cost(), outcomes.to_vec());
-        sorted.stable_sort_by_key(|it| size(cost, &self.baseline, it));
-        sorted.swap_remove(outcomes.len() / 2)
+    fn tried(&self) -> impl Iterator<Item = (&Protection, &[Outcome])> {
+        self.alternatives.iter().filter_map(|it| Some((&it.protection, it.row.outcomes()?)))
     }
 
-    /// By the size of the cost alone. Three runs do not show the whole range, so it takes a gap of a
-    /// tenth. A time is rounded, and needs another second.
+    /// Of those that help, with its outcomes. What is put in place beforehand comes before a cure.
     #[must_use]
-    pub fn effect_on_size(&self, outcomes: &[Outcome]) -> Effect {
-        let is_time = !matches!(self.cost(), Cost::Requests | Cost::Data | Cost::Check);
-        let is_below = |one: &[Outcome], other: &[Outcome]| {
-            let [most, least] = [self.range(one).most, self.range(other).least];
-            // An overload may spare the visitors at one instant, and that does not make it harmless.
-            let is_clear = self.cost() == Cost::Requests
-                && most == 0
-                && self.typical(other).requests_lost.own >= CLEAR_LOSS;
-            let ends_outage = self.cost() == Cost::Outage && most == 0 && least > 0;
-            is_clear || ends_outage || most + least / 10 + u64::from(is_time) < least
-        };
-        Effect::of(is_below(outcomes, self.reference()), is_below(self.reference(), outcomes))
-    }
-
-    /// A blocked command, a failure that lasts and a job that is cut off weigh more than the size.
-    #[must_use]
-    pub fn effect(&self, outcomes: &[Outcome]) -> Effect {
-        let reference = self.reference();
-        let on = |harm: fn(&Outcome) -> bool| {
-            let ends = |with: &[Outcome], without: &[Outcome]| {
-                with.iter().all(harm) && !without.iter().any(harm)
-            };
-            Effect::of(ends(reference, outcomes), ends(outcomes, reference))
-        };
-
-        let on_size = match self.cost() {
-            Cost::Stopping if outcomes.iter().chain(reference).any(was_killed) => on(was_killed),
-            Cost::Recovery if outcomes.iter().chain(reference).any(lasts) => on(lasts),
-            // The rollout of a cure may cost the few requests that any rollout does.
-            Cost::Requests
-                if on(lasts) == Effect::Better && self.range(outcomes).most < CLEAR_LOSS =>
-            {
-                Effect::Better
-            }
-            _ => self.effect_on_size(outcomes),
-        };
-        let only_if_worse = |effect| if effect == Effect::Worse { effect } else { Effect::Same };
-
-        let in_order = [
-            on(|it| it.has(&HarmKind::CommandFailed)),
-            only_if_worse(on(lasts)),
-            on_size,
-            on(lasts),
-            on(was_killed),
-        ];
-        in_order.into_iter().find(|it| *it != Effect::Same).unwrap_or(Effect::Same)
-    }
-
-    /// Of those that help. What is put in place beforehand comes before a cure.
-    #[must_use]
-    pub fn best(&self) -> Option<&Alternative> {
-        let tried = self.alternatives.iter().filter_map(|it| Some((it, it.series.outcomes()?)));
-        let better = tried.filter(|(_, outcomes)| self.effect(outcomes) == Effect::Better);
-        let best = better.min_by_key(|(it, outcomes)| {
+    pub fn best(&self) -> Option<(&Protection, &[Outcome])> {
+        let scale = self.scale();
+        let better = self.tried().filter(|(_, outcomes)| scale.effect(outcomes) == Effect::Better);
+        better.min_by_key(|(protection, outcomes)| {
             let lost = outcomes.iter().map(|it| it.requests_lost.own).max();
-            (it.protection.after.is_some(), !is_harmless(outcomes), self.range(outcomes).most, lost)
-        });
-        best.map(|(alternative, _)| alternative)
-    }
-
-    /// Whether these runs have done no harm, where those with nothing changed have lost requests.
-    #[must_use]
-    pub fn ends_loss(&self, outcomes: &[Outcome]) -> bool {
-        self.cost() == Cost::Requests
-            && is_harmless(outcomes)
-            && self.range(self.reference()).most > 0
-    }
-
-    fn only_ends_it(&self, outcomes: &[Outcome]) -> bool {
-        self.cost() == Cost::Requests
-            && self.effect_on_size(outcomes) != Effect::Better
-            && self.reference().iter().all(lasts)
-            && !outcomes.iter().any(lasts)
-    }
-
-    fn first_without_loss(&self) -> Option<&Alternative> {
-        let mut in_advance = self.alternatives.iter().filter(|it| it.protection.after.is_none());
-        in_advance.find(|it| it.series.outcomes().is_some_and(|outcomes| self.ends_loss(outcomes)))
+            (protection.after.is_some(), !is_harmless(outcomes), scale.range(outcomes).most, lost)
+        })
     }
 
     /// `None` until it is complete.
@@ -263,7 +309,8 @@ impl Comparison {
         if !self.is_complete() {
             return None;
         }
-        if is_harmless(self.reference()) && self.baseline.is_harmless() {
+        let scale = self.scale();
+        if is_harmless(scale.reference) && self.baseline.is_harmless() {
             return Some(Conclusion::Harmless);
         }
         // Among several replicas, the others may have a copy.
@@ -272,98 +319,30 @@ impl Comparison {
             return Some(Conclusion::LosesData);
         }
 
-        Some(match self.best() {
-            Some(it) if it.protection.after.is_some() => Conclusion::OnlyCures(&it.protection),
-            Some(it)
-                if it.series.outcomes().is_some_and(is_harmless)
-                    && !is_harmless(self.reference()) =>
-            {
-                Conclusion::Prevents(&it.protection)
-            }
-            Some(it)
-                if self.cost() == Cost::Requests
-                    && it
-                        .series
-                        .outcomes()
-                        .is_some_and(|all| self.range(all).most == 0 && all.iter().all(lasts)) =>
-            {
-                Conclusion::Shields(&it.protection)
-            }
-            Some(it) if it.series.outcomes().is_some_and(|all| self.only_ends_it(all)) => {
-                Conclusion::Ends(&it.protection)
-            }
-            Some(it) => Conclusion::HelpsMost(&it.protection),
-            None if self.alternatives.is_empty() => Conclusion::NothingOffered,
-            None if let Some(it) = self.first_without_loss() => Conclusion::MayHelp(&it.protection),
-            None if self.rows().flatten().all(was_killed) => Conclusion::AlwaysKilled,
-            None => Conclusion::NothingHelps,
+        let Some((fix, outcomes)) = self.best() else {
+            let mut in_advance = self.tried().filter(|(fix, _)| fix.after.is_none());
+            return Some(match in_advance.find(|(_, outcomes)| scale.ends_loss(outcomes)) {
+                Some((fix, _)) => Conclusion::MayHelp(fix),
+                None if self.alternatives.is_empty() => Conclusion::NothingOffered,
+                None if self.rows().flatten().all(was_killed) => Conclusion::AlwaysKilled,
+                None => Conclusion::NothingHelps,
+            });
+        };
+
+        let counts_requests = scale.cost == Cost::Requests;
+        let only_ends_it = scale.effect_on_size(outcomes) != Effect::Better
+            && scale.reference.iter().all(lasts)
+            && !outcomes.iter().any(lasts);
+        Some(if fix.after.is_some() {
+            Conclusion::OnlyCures(fix)
+        } else if is_harmless(outcomes) && !is_harmless(scale.reference) {
+            Conclusion::Prevents(fix)
+        } else if counts_requests && scale.range(outcomes).most == 0 && outcomes.iter().all(lasts) {
+            Conclusion::Shields(fix)
+        } else if counts_requests && only_ends_it {
+            Conclusion::Ends(fix)
+        } else {
+            Conclusion::HelpsMost(fix)
         })
     }
-}
-
-impl Effect {
-    fn of(is_better: bool, is_worse: bool) -> Self {
-        match (is_better, is_worse) {
-            (true, _) => Self::Better,
-            (_, true) => Self::Worse,
-            _ => Self::Same,
-        }
-    }
-}
-
-/// Lost requests say nothing where none were lost, or where a drain was blocked.
-pub(crate) fn cost_to_compare<'o>(
-    wanted: Cost,
-    reference: &[Outcome],
-    mut all: impl Iterator<Item = &'o Outcome>,
-) -> Cost {
-    // Where a probe holds a bad release back, a fix is judged by whether it ends that. The requests
-    // that its rollout fails are those that any rollout does, and are shown beside the time.
-    let is_held_back =
-        reference.iter().all(|outcome| lasts(outcome) && outcome.requests_lost.own == 0);
-    let has_losses =
-        all.any(|outcome| outcome.requests_lost.own > 0 && (!is_held_back || lasts(outcome)));
-    match wanted {
-        Cost::Requests if reference.iter().all(|it| it.has(&HarmKind::CommandFailed)) => {
-            Cost::Check
-        }
-        Cost::Requests if has_losses => Cost::Requests,
-        Cost::Requests if reference.iter().all(was_killed) => Cost::Stopping,
-        Cost::Requests if reference.iter().any(|it| it.seconds_without_target > 0) => Cost::Outage,
-        Cost::Requests => Cost::Recovery,
-        cost => cost,
-    }
-}
-
-/// In requests or in seconds. `baseline` is the first run of the same failure.
-pub(crate) fn size(cost: Cost, baseline: &Outcome, outcome: &Outcome) -> u64 {
-    let size = match cost {
-        Cost::Requests => outcome.requests_lost.own,
-        Cost::Outage => outcome.seconds_without_target,
-        Cost::Api => outcome.seconds_without_changes.own,
-        Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
-        Cost::Stopping => return outcome.stop.map_or(0, |stop| whole_seconds(stop.took)),
-        Cost::Data | Cost::Check => return outcome.has(&HarmKind::CommandFailed).into(),
-    };
-
-    // The cost of a failure that lasts depends on how long one looks, so that is made the same.
-    let [span, watched] = [baseline, outcome].map(|it| whole_seconds(it.watched));
-    let grows = outcome.requests_lost.still_grows || cost != Cost::Requests && size + 1 >= watched;
-    if lasts(baseline) && lasts(outcome) && grows && watched > span {
-        size * span / watched
-    } else {
-        size
-    }
-}
-
-fn lasts(outcome: &Outcome) -> bool {
-    outcome.recovered_after.is_none()
-}
-
-fn was_killed(outcome: &Outcome) -> bool {
-    outcome.stop.is_some_and(|stop| stop.was_killed)
-}
-
-fn is_harmless(outcomes: &[Outcome]) -> bool {
-    outcomes.iter().all(Outcome::is_harmless)
 }

@@ -1,169 +1,137 @@
-//! One row of a comparison: a copy of the cluster is prepared once, and the failure strikes it at
-//! several instants.
+//! One row of a comparison: a cluster is set up once, and a timeline is played in it at several instants.
 
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, cache_image, stand_ins};
-use podlab_scenario::failure::{Change, Plan, Protection, Script, Target};
-use podlab_scenario::{Run, Scenario, assumptions};
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
 
-use crate::account::Outcome;
-use crate::alone::Alone;
-use crate::production::{with_all_visitors, workloads};
-use crate::recorder::is_rolled_out;
-use crate::rehearsal::{INSTANTS, LabError, Rehearsal};
-use crate::variant::with_masters;
+use super::setup::Setup;
+use crate::experiment::Programme;
+use crate::trial::{LabError, Recipe, Trial};
 
-/// The instant moves a cost by 10 s at most, and rows count as equal within a tenth. So after an
-/// outage of this length, further instants are needed only to call a row harmless.
-const LONG_OUTAGE_SECONDS: u64 = 200;
+/// When the trials of a series begin. They divide the 10 s between two heartbeats, and fall
+/// differently between probes and requests.
+const OFFSETS: [SimDuration; 3] =
+    [SimDuration::ZERO, SimDuration::from_millis(3_370), SimDuration::from_millis(6_740)];
 
-/// What all rows of a comparison have in common.
-pub(super) struct Conditions {
-    scenario: Arc<Scenario>,
-    before: Cluster,
-    pub(super) plan: Arc<Plan>,
-    /// The first run, which says for how long the others are watched.
-    baseline: Outcome,
-    /// If one row has to replace the Pods, all do.
-    replaces_pods: bool,
-    /// Whether some nodes have been given the images of the workload.
-    pub(super) has_cached_images: bool,
-    /// A protection of one workload cannot help its neighbours on a node.
-    pub(super) alone: Option<Alone>,
-}
+/// Building a cluster takes time, so that is left to whoever runs the series.
+type Begin = Arc<dyn Fn() -> Result<Setup, LabError> + Send + Sync>;
+/// Whether a trial makes the later ones needless.
+type IsDecisive = Arc<dyn Fn(&Programme) -> bool + Send + Sync>;
 
 #[derive(Clone)]
 pub struct Series {
-    /// One outcome for each instant; `None` until all are known.
-    pub result: Option<Result<Vec<Outcome>, LabError>>,
-    protection: Option<Protection>,
-    conditions: Arc<Conditions>,
-    prepared: Option<Box<Rehearsal>>,
-    running: Option<Box<Rehearsal>>,
-    outcomes: Vec<Outcome>,
-}
-
-impl Conditions {
-    pub(super) fn new(
-        scenario: Arc<Scenario>,
-        mut before: Cluster,
-        plan: Arc<Plan>,
-        baseline: Outcome,
-    ) -> Self {
-        let protections = plan.failure.protections.iter().filter(|it| it.after.is_none());
-        let replaces_pods = protections.flat_map(|it| &it.run).any(Change::is_to_template);
-
-        // A rollout leaves the image on another node. The next Pod would then start sooner or later
-        // by chance, and that would look like the doing of the protection.
-        let mut has_cached_images = false;
-        for image in plan.site.images().filter(|_| replaces_pods) {
-            has_cached_images |= cache_image(&mut before, image);
-        }
-
-        let mut alone = None;
-        if plan.failure.target == Target::Node
-            && stand_ins::assumed(&before).is_some()
-            && workloads(&before).len() > 1
-        {
-            alone = Alone::arrange(&mut before, &plan.site, None);
-        }
-        Self { scenario, before, plan, baseline, replaces_pods, has_cached_images, alone }
-    }
-
-    fn prepare(&self, protection: Option<&Protection>) -> Result<Rehearsal, LabError> {
-        let Self { before, plan, baseline, .. } = self;
-        let own = protection.filter(|it| it.after.is_none());
-        let changes = [&plan.failure.prepare[..], own.map_or(&[], |it| &it.run)].concat();
-
-        if let Some(masters) = own.and_then(|it| it.masters) {
-            let run = Run::open(with_masters(&self.scenario, before, masters)?, before.seed().0);
-            let run = run.map_err(|error| LabError::Refused(error.to_string()))?;
-            let plan = Arc::new(plan.anywhere());
-            let script = Script::to_protect(&plan, &changes);
-            // What podlab has assumed and added is not in the scenario.
-            let mut cluster = run.cluster().clone();
-            if stand_ins::assumed(before).is_some() {
-                assumptions::prepare(&mut cluster).map_err(LabError::Refused)?;
-            }
-            if let Some(load) = before.loads().first() {
-                cluster = with_all_visitors(&cluster, Some(&load.spec.path));
-            }
-            return Ok(Rehearsal::preparing(&cluster, &plan, Some(script), baseline));
-        }
-
-        // It would wait for its rollout in vain, and the wait would be the earlier failure's.
-        let workload = plan.site.workload_key().and_then(|it| before.object(&it));
-        let script = match workload.filter(|it| !is_rolled_out(it)) {
-            Some(stuck) if own.is_some() => {
-                return Err(LabError::BrokenBefore(stuck.name().into()));
-            }
-            None if self.replaces_pods => Some(Script::to_roll_out(plan, &changes)),
-            _ => (!changes.is_empty()).then(|| Script::to_protect(plan, &changes)),
-        };
-        Ok(Rehearsal::preparing(before, plan, script, baseline))
-    }
+    begin: Begin,
+    recipe: Recipe,
+    is_decisive: IsDecisive,
+    setup: Option<Box<Setup>>,
+    running: Option<Box<Trial>>,
+    runs: Vec<Programme>,
+    /// `None` until it has ended.
+    end: Option<Result<(), LabError>>,
 }
 
 impl Series {
-    pub(super) fn new(conditions: &Arc<Conditions>, protection: Option<Protection>) -> Self {
+    pub(crate) fn new(
+        recipe: Recipe,
+        begin: impl Fn() -> Result<Setup, LabError> + Send + Sync + 'static,
+    ) -> Self {
         Self {
-            result: None,
-            protection,
-            conditions: Arc::clone(conditions),
-            prepared: None,
+            begin: Arc::new(begin),
+            recipe,
+            is_decisive: Arc::new(|_| false),
+            setup: None,
             running: None,
-            outcomes: Vec::new(),
+            runs: Vec::new(),
+            end: None,
         }
     }
 
-    /// `None` while it runs, and if it could not be tried.
+    /// In a cluster that is ready as it is.
+    pub(crate) fn in_cluster(recipe: Recipe, cluster: &Cluster) -> Self {
+        let cluster = Arc::new(cluster.clone());
+        Self::new(recipe, move || Ok(Setup::Ready(Cluster::clone(&cluster))))
+    }
+
+    pub(crate) fn until(
+        self,
+        is_decisive: impl Fn(&Programme) -> bool + Send + Sync + 'static,
+    ) -> Self {
+        Self { is_decisive: Arc::new(is_decisive), ..self }
+    }
+
+    /// For a series whose first trial has been played already.
+    pub(crate) fn after(mut self, first: Programme) -> Self {
+        self.add(first);
+        self
+    }
+
+    /// One run for each instant, or why it could not be set up. `None` until it has ended.
     #[must_use]
-    pub fn outcomes(&self) -> Option<&[Outcome]> {
-        self.result.as_ref()?.as_deref().ok()
+    pub fn result(&self) -> Option<Result<&[Programme], &LabError>> {
+        Some(self.end.as_ref()?.as_ref().map(|()| &self.runs[..]))
+    }
+
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.end.is_some()
+    }
+
+    /// The cluster of the trial that is running.
+    pub(crate) fn cluster(&self) -> Option<&Cluster> {
+        Some(self.running.as_ref()?.cluster())
     }
 
     /// It shares nothing that changes with the others, so each may run on a thread of its own.
     pub fn finish(&mut self) {
-        while self.result.is_none() {
+        while !self.is_over() {
             self.advance(u64::MAX);
         }
     }
 
-    /// Handles about this many steps of the simulation.
-    pub fn advance(&mut self, steps: u64) {
-        self.result = match self.work(steps) {
-            Ok(()) if !self.has_enough() => return,
-            result => Some(result.map(|()| std::mem::take(&mut self.outcomes))),
-        };
-        (self.prepared, self.running) = (None, None);
+    /// Runs it to its end, and returns the trial that has decided it.
+    pub(crate) fn finish_for_last(&mut self) -> Result<&Programme, LabError> {
+        self.finish();
+        self.end.clone().transpose()?;
+        Ok(self.runs.last().expect("a series ends with a trial or an error"))
     }
 
-    fn has_enough(&self) -> bool {
-        self.outcomes.len() == INSTANTS.len()
-            || self.conditions.baseline.seconds_without_target >= LONG_OUTAGE_SECONDS
-                && !self.outcomes.iter().all(Outcome::is_harmless)
+    /// Handles about this many steps of the simulation.
+    pub fn advance(&mut self, steps: u64) {
+        if !self.is_over()
+            && let Err(error) = self.work(steps)
+        {
+            self.end = Some(Err(error));
+        }
+        if self.is_over() {
+            (self.setup, self.running) = (None, None);
+        }
     }
 
     fn work(&mut self, steps: u64) -> Result<(), LabError> {
-        let prepared = match &mut self.prepared {
-            Some(prepared) => prepared,
-            None => self.prepared.insert(self.conditions.prepare(self.protection.as_ref())?.into()),
+        let setup = match &mut self.setup {
+            Some(setup) => setup,
+            None => self.setup.insert(Box::new((self.begin)()?)),
         };
-        if !prepared.is_prepared() {
-            return prepared.advance(steps).map(drop);
-        }
+        let Setup::Ready(cluster) = &**setup else { return setup.advance(steps) };
 
-        let cure = self.protection.as_ref().filter(|it| it.after.is_some());
-        let delay = INSTANTS[self.outcomes.len()];
-        let running = self.running.get_or_insert_with(|| prepared.striking(delay, cure).into());
-        if let Some(mut account) = running.advance(steps)? {
-            if let Some(alone) = &self.conditions.alone {
-                alone.narrow(&mut account);
+        let trial = match &mut self.running {
+            Some(trial) => trial,
+            None => {
+                self.running.insert(Box::new(self.recipe.start(cluster, OFFSETS[self.runs.len()])?))
             }
-            self.outcomes.push(account.outcome);
-            self.running = None;
+        };
+        trial.advance(steps);
+        if let Some(trial) = self.running.take_if(|trial| trial.programme.is_over()) {
+            self.add(trial.programme);
         }
         Ok(())
+    }
+
+    fn add(&mut self, run: Programme) {
+        if (self.is_decisive)(&run) || self.runs.len() + 1 == OFFSETS.len() {
+            self.end = Some(Ok(()));
+        }
+        self.runs.push(run);
     }
 }

@@ -11,10 +11,11 @@ use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
 use podlab_scenario::{Lesson, fault_syntax};
 
-use crate::account::{Account, Act, COMMAND_TIME_MAX, NoChange, Unmeasured, Warning};
+use super::model::Model;
+use crate::account::{Account, Act, COMMAND_TIME_MAX, NoChange, Replay, Unmeasured, Warning};
 use crate::recorder::{Recorder, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
-use crate::rehearsal::LabError;
+use crate::trial::LabError;
 use crate::verdict::{self, Figure, Verdict};
 use crate::watch::follow_script;
 
@@ -23,6 +24,10 @@ pub struct Item {
     pub cue: Cue,
     /// Those of its `run` and `apply` that have started, without the values of Secrets.
     pub commands: Vec<CommandRun>,
+    /// In a variant: how many requests were sent during this entry of the baseline.
+    pub(crate) window: u64,
+    /// Whether it is a check, and a command has failed before it.
+    follows_failed_command: bool,
     state: State,
     /// As the schedule had it at the last observation.
     failure: Option<TimedFailure>,
@@ -54,9 +59,12 @@ enum State {
 
 /// What an entry reads and writes at one observation.
 pub(super) struct Stage<'a> {
-    pub(super) lesson: &'a Lesson,
+    pub(super) schedule: &'a Schedule,
+    pub(super) lesson: Option<&'a Lesson>,
+    pub(super) started_at: SimTime,
     pub(super) cluster: &'a Cluster,
     pub(super) recorder: &'a mut Recorder,
+    pub(super) model: &'a mut Model,
     pub(super) acts: &'a mut Vec<Act>,
 }
 
@@ -65,6 +73,8 @@ impl Item {
         Self {
             cue,
             commands: Vec::new(),
+            window: 0,
+            follows_failed_command: false,
             state: State::Ahead,
             failure: None,
             mend: None,
@@ -75,11 +85,11 @@ impl Item {
 
     /// Notes what has been started, before the recorder sees its effects.
     pub(super) fn note_beginnings(&mut self, index: usize, stage: &mut Stage<'_>) {
-        self.failure = Schedule::of(stage.lesson).failure(index).cloned();
-        self.mend = Schedule::of(stage.lesson).mend(index).cloned();
+        self.failure = stage.schedule.failure(index).cloned();
+        self.mend = stage.schedule.mend(index).cloned();
         match self.state {
             State::Ahead => self.begin(index, stage),
-            State::Preparing(preparation) => self.await_strike(preparation, stage),
+            State::Preparing(act) => self.await_strike(act, stage),
             State::Begun(_) | State::Checked(_) | State::Impossible(_) => {}
         }
 
@@ -90,6 +100,7 @@ impl Item {
             && stage.acts[*act].repairs.is_empty()
         {
             stage.acts[*act].repairs.push(*at);
+            stage.acts[*act].repaired_at = Some(*at);
             let command = shortened(&plan.commands(&plan.failure.undo).join("; "));
             stage.recorder.note(*at, Fact::Repaired { command });
         }
@@ -106,33 +117,47 @@ impl Item {
     }
 
     fn begin(&mut self, index: usize, stage: &mut Stage<'_>) {
-        if let Deed::Check(source) = &mut self.cue.deed {
+        if let (Deed::Check(source), Some(lesson)) = (&mut self.cue.deed, stage.lesson) {
+            let previous = stage.acts.iter().rfind(|act| !act.only_looks);
+            self.follows_failed_command = previous.is_some_and(|act| {
+                act.plan.is_none() && act.has_check_failed && !act.has_expectations
+            });
+
             let secrets = &stage.recorder.recording.secrets;
-            self.state = match check::evaluate(source, stage.lesson, stage.cluster, &|text| {
-                secrets.hide(text)
-            }) {
-                Ok(checked) => State::Checked(checked),
-                Err(error) => State::Impossible(LabError::Refused(secrets.hide(&error))),
-            };
+            self.state =
+                match check::evaluate(source, lesson, stage.cluster, &|text| secrets.hide(text)) {
+                    Ok(checked) => State::Checked(checked),
+                    Err(error) => State::Impossible(LabError::Refused(secrets.hide(&error))),
+                };
             *source = secrets.hide(source);
             return;
         }
 
-        let at = stage.lesson.arrived_at() + self.cue.at;
+        let at = stage.started_at + self.cue.at;
         let is_change = matches!(self.cue.deed, Deed::Change(_));
-        if !is_change && let Some(error) = Schedule::of(stage.lesson).error(index, stage.cluster) {
+        if !is_change && let Some(error) = stage.schedule.error(index, stage.cluster) {
             // What was broken before is the likeliest reason.
             self.earlier = first_trouble(stage.recorder, stage.cluster);
             return self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)));
         }
 
-        let act = self.act(at, stage);
-        if self.plan().is_some_and(|plan| !plan.failure.prepare.is_empty()) {
-            // What the rollout of a preparation costs is not the failure's doing.
-            self.state = State::Preparing(stage.acts.len());
-            return stage.acts.push(Act { plan: None, awaits_repair: false, ..act });
-        }
-        self.state = State::Begun(stage.acts.len());
+        // Where nothing else can happen, all that follows is this entry's doing.
+        let is_first = stage.acts.iter().all(|act| act.only_looks);
+        let needs_replay =
+            !self.only_looks() && (!is_first || stage.recorder.is_unsettled(stage.cluster));
+        let fork = needs_replay.then(|| stage.schedule.fork_without(index)).flatten();
+        let replay = fork.map(|player| Replay::new(player, stage.recorder.clone()));
+
+        let mut act =
+            Act { replay, has_expectations: self.cue.expect.is_some(), ..self.act(at, stage) };
+        act.is_amid_trouble |= stage.acts.iter().any(|earlier| earlier.is_in_effect(at));
+
+        let has_setup = self.plan().is_some_and(|plan| !plan.failure.prepare.is_empty());
+        self.state = if has_setup {
+            State::Preparing(stage.acts.len())
+        } else {
+            State::Begun(stage.acts.len())
+        };
         stage.acts.push(act);
     }
 
@@ -166,26 +191,24 @@ impl Item {
         }
     }
 
-    fn await_strike(&mut self, preparation: usize, stage: &mut Stage<'_>) {
+    fn await_strike(&mut self, index: usize, stage: &mut Stage<'_>) {
         let Some(failure) = &self.failure else { return };
-        let last_seen = stage.recorder.recording.until;
-        match Progress::of(stage.cluster, failure.script) {
-            Progress::Preparing if last_seen < stage.acts[preparation].at + COMMAND_TIME_MAX => {
-                return;
-            }
-            Progress::Preparing => self.fail(LabError::NeverBegins),
+        let (act, last_seen) = (&mut stage.acts[index], stage.recorder.recording.until);
+        let error = match Progress::of(stage.cluster, failure.script) {
+            Progress::Preparing if last_seen < act.started_at + COMMAND_TIME_MAX => return,
+            Progress::Preparing => LabError::NeverBegins,
             Progress::Refused(error) => {
-                self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)))
+                LabError::Refused(stage.recorder.recording.secrets.hide(&error))
             }
             Progress::Running | Progress::Done | Progress::CheckFailed(_) => {
-                let first =
-                    stage.recorder.new_actions(stage.cluster).first().map(|action| action.at);
-                let act = self.act(first.unwrap_or(last_seen), stage);
-                self.state = State::Begun(stage.acts.len());
-                stage.acts.push(act);
+                let actions = stage.recorder.new_actions(stage.cluster);
+                act.at = actions.first().map_or(last_seen, |action| action.at);
+                self.state = State::Begun(index);
+                return;
             }
-        }
-        stage.acts[preparation].done_at = Some(last_seen);
+        };
+        (act.done_at, act.awaits_repair) = (Some(last_seen), false);
+        self.fail(error);
     }
 
     /// Notes the commands that have ended, after the recorder has seen their effects.
@@ -213,8 +236,7 @@ impl Item {
 
     /// A command may be there to fail, as one that probes the API. That is its result then.
     fn follow_commands(&mut self, index: usize, act: usize, stage: &mut Stage<'_>) {
-        let (schedule, now, act) =
-            (Schedule::of(stage.lesson), stage.cluster.now(), &mut stage.acts[act]);
+        let (schedule, now, act) = (stage.schedule, stage.cluster.now(), &mut stage.acts[act]);
         if act.done_at.is_some() {
             return;
         }
@@ -262,6 +284,11 @@ impl Item {
                 *act = act.clone().naming(&lines.join("; "), &stage.recorder.recording);
             }
             act.done_at = Some(now);
+            if !act.only_looks {
+                stage.recorder.verify_data(stage.cluster);
+                stage.model.follow(stage.cluster, act);
+            }
+
             let is_change = matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks;
             let changes = self.commands.iter().filter(|it| Effect::of(&it.line) == Effect::Change);
             if is_change && let Some(reasons) = changes.map(no_change).collect::<Option<Vec<_>>>() {
@@ -273,6 +300,14 @@ impl Item {
     pub(super) fn fail(&mut self, error: LabError) {
         self.state = State::Impossible(error);
         self.account = None;
+    }
+
+    /// They are its own unless an earlier failure was failing requests too.
+    pub(super) fn add_late_losses(&mut self, count: u64) {
+        let measure = self.account.as_mut().map(|account| &mut account.outcome.requests_lost);
+        if let Some(measure) = measure.filter(|measure| measure.anyway == 0) {
+            measure.late = count;
+        }
     }
 
     pub(super) fn take_account(&mut self, accounts: &[Account]) {
@@ -373,7 +408,16 @@ impl Item {
     /// Returns its warning once it is over, unless its expectations show that this was intended.
     #[must_use]
     pub fn warning(&self) -> Option<Warning> {
-        let warning = self.account().filter(|_| self.is_over())?.warning?;
+        if let Some(checked) = self.checked().filter(|checked| checked.holds) {
+            let after_failure = self.follows_failed_command.then_some(Warning::AfterFailedCommand);
+            return checked
+                .unknown_namespace
+                .clone()
+                .map(Warning::UnknownNamespace)
+                .or(after_failure);
+        }
+
+        let warning = self.account().filter(|_| self.is_over())?.warning.clone()?;
         let is_meant_to_fail = self.cue.expect.is_some_and(|expect| {
             expect.recovered == Some(false) || expect.check_failed == Some(true)
         });
@@ -393,7 +437,8 @@ impl Item {
         }
 
         let Some(expected) = &self.cue.expect else { return Vec::new() };
-        verdict::judge(expected, self.account().filter(|it| it.ending().is_some()), self.plan())
+        let account = self.account().filter(|it| it.ending().is_some());
+        verdict::judge(expected, account, self.plan(), self.window)
     }
 }
 
@@ -415,7 +460,8 @@ fn no_change(command: &CommandRun) -> Option<NoChange> {
     let mut reason = None;
     for line in command.output.lines().filter(|line| !line.starts_with("Warning")) {
         if line.starts_with("No resources found") {
-            reason = Some(NoChange::NothingMatched);
+            // What follows comes from another command on the same line, such as `&& kubectl get`.
+            return Some(NoChange::NothingMatched);
         } else if UNCHANGED.iter().any(|ending| line.ends_with(ending)) {
             reason.get_or_insert(NoChange::AlreadySet);
         } else {

@@ -1,34 +1,39 @@
-//! The results of an experiment: one recording of the cluster that is played, and an account of each
-//! entry of its timeline.
+//! The results of a timeline: one recording of the cluster that is played, and an account of each entry.
 
 mod item;
-pub mod suggestions;
-pub mod variants;
+mod model;
 mod whole;
 
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_explain::diagnosis::Message;
-use podlab_scenario::format::ScenarioSpec;
+use podlab_explain::diagnosis::{Change, Message, RemedyExt};
+use podlab_scenario::format::{Expectation, ScenarioSpec};
+use podlab_scenario::player::Player;
 use podlab_scenario::schedule::Schedule;
+use podlab_scenario::variant::Variant;
 use podlab_scenario::{Lesson, Run, Scenario};
 use podlab_session::Session;
 use podlab_session::past::Past;
 use podlab_session::session::Branch;
 
-use crate::account::{Account, Act, PATIENCE, accounts};
-use crate::recorder::{Findings, Recorder};
+use crate::account::{Account, Act, PATIENCE, Replay, Warning, accounts};
+use crate::monitor::may_act;
+use crate::recorder::{Findings, Recorder, diagnosis_of};
 use crate::recording::{Ailment, Fact, Recording};
-use crate::rehearsal::{LabError, STEPS_MAX};
+use crate::trial::{LabError, STEPS_MAX};
 use crate::verdict::{self, Verdict};
 pub use item::{CommandRun, Item};
+use model::Model;
 
 /// How often a run that may be over is asked whether it is.
 const REVIEW_INTERVAL: SimDuration = SimDuration::from_secs(5);
+const BRIEF_REVIEW_INTERVAL: SimDuration = SimDuration::from_secs(2);
 /// So many causes are named of what is unwell at the end.
 const CAUSES_MAX: usize = 3;
+/// A typed command has started this long after its key at the latest.
+const TYPING_DELAY: SimDuration = SimDuration::from_secs(2);
 
 #[derive(Clone)]
 pub struct Programme {
@@ -39,17 +44,42 @@ pub struct Programme {
     pub started_at: SimTime,
     /// What *why* says of the things that are unwell at the end.
     pub last_causes: Vec<Message>,
+    /// What *why* advises against them, each with the variant that follows the advice.
+    pub(crate) remedies: Vec<(Message, Variant)>,
     /// What the whole run has cost. `None` until it has been played to its end.
     pub whole: Option<Account>,
+    /// About the file and its cluster, as opposed to one entry.
+    pub warnings: Vec<Warning>,
+    expected: Option<Expectation>,
+    model: Model,
     recorder: Recorder,
     findings: Findings,
-    /// Those of the entries, of their preparations, and of a learner who types.
+    /// Those of the entries, and of a learner who types.
     acts: Vec<Act>,
-    /// Where the file has a `duration`, or the run is compared with another.
-    fixed_end: Option<SimTime>,
+    length: Length,
     reviewed_at: SimTime,
     last_step: u64,
     is_over: bool,
+}
+
+/// For how long a timeline is played.
+#[derive(Clone, Copy)]
+pub(crate) enum Length {
+    /// Two minutes beyond its last act, and for as long as a result is open.
+    Full,
+    Fixed(SimDuration),
+    /// Until its only entry has recovered, or else has lasted at least this long.
+    Brief {
+        lasting: SimDuration,
+    },
+}
+
+/// The state of whatever plays a timeline.
+pub(crate) struct Played<'a> {
+    schedule: &'a Schedule,
+    cluster: &'a Cluster,
+    /// Only the timeline of a file has one.
+    lesson: Option<&'a Lesson>,
 }
 
 /// A programme that keeps up with a session. It replays the session's journal, so it sees the same
@@ -59,35 +89,68 @@ pub struct LiveProgramme {
     pub programme: Programme,
     past: Past,
     branch: Branch,
+    /// The history without what the learner has just typed, and when that was.
+    before_input: Option<(SimTime, Replay)>,
+}
+
+impl<'a> Played<'a> {
+    pub(crate) fn by(player: &'a Player) -> Self {
+        Self { schedule: player.schedule(), cluster: player.cluster(), lesson: None }
+    }
+
+    fn in_lesson(lesson: &'a Lesson, cluster: &'a Cluster) -> Self {
+        Self { schedule: Schedule::of(lesson), cluster, lesson: Some(lesson) }
+    }
 }
 
 impl Programme {
     /// `cluster` is that of the lesson's arrival.
     #[must_use]
     pub fn of(lesson: &Lesson, cluster: &Cluster) -> Self {
+        let duration = ScenarioSpec::of(lesson.scenario()).duration;
+        Self::of_lesson(
+            lesson,
+            cluster,
+            duration.map_or(Length::Full, |span| Length::Fixed(span.0)),
+        )
+    }
+
+    pub(crate) fn of_lesson(lesson: &Lesson, cluster: &Cluster, length: Length) -> Self {
         let mut programme = Self {
-            scenario: Arc::clone(lesson.scenario()),
-            items: Schedule::of(lesson).cues().iter().cloned().map(Item::new).collect(),
             started_at: lesson.arrived_at(),
+            warnings: model::warnings_at_start(ScenarioSpec::of(lesson.scenario()), cluster),
+            expected: ScenarioSpec::of(lesson.scenario()).expect,
+            ..Self::new(lesson.scenario(), &Played::in_lesson(lesson, cluster), length)
+        };
+        let is_endless = matches!(length, Length::Full) && programme.expected.is_none();
+        if programme.items.is_empty()
+            && (is_endless || programme.fixed_end() == Some(cluster.now()))
+        {
+            programme.conclude(cluster);
+        }
+        programme
+    }
+
+    pub(crate) fn new(scenario: &Arc<Scenario>, played: &Played<'_>, length: Length) -> Self {
+        let Played { schedule, cluster, .. } = played;
+        Self {
+            scenario: Arc::clone(scenario),
+            items: schedule.cues().iter().cloned().map(Item::new).collect(),
+            started_at: cluster.now(),
             last_causes: Vec::new(),
+            remedies: Vec::new(),
             whole: None,
+            warnings: Vec::new(),
+            expected: None,
+            model: Model::of(cluster),
             recorder: Recorder::new(cluster),
             findings: Findings::default(),
             acts: Vec::new(),
-            fixed_end: ScenarioSpec::of(lesson.scenario())
-                .duration
-                .map(|it| lesson.arrived_at() + it.0),
+            length,
             reviewed_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
             is_over: false,
-        };
-        if programme.items.is_empty()
-            && programme.fixed_end.is_none()
-            && ScenarioSpec::of(lesson.scenario()).expect.is_none()
-        {
-            programme.stop(cluster);
         }
-        programme
     }
 
     #[must_use]
@@ -98,20 +161,17 @@ impl Programme {
     /// Lets up to a second pass in an experiment that nobody watches.
     pub fn step(&mut self, run: &mut Run) {
         run.run_for(self.next_observation().since(run.now()));
-        self.observe(run.lesson(), run.cluster());
+        self.observe(&Played::in_lesson(run.lesson(), run.cluster()));
     }
 
     /// The results of a whole experiment.
     #[must_use]
-    pub fn finished(run: Run) -> Self {
-        Self::of(run.lesson(), run.cluster()).finish(run)
-    }
-
-    fn finish(mut self, mut run: Run) -> Self {
-        while !self.is_over() {
-            self.step(&mut run);
+    pub fn finished(mut run: Run) -> Self {
+        let mut programme = Self::of(run.lesson(), run.cluster());
+        while !programme.is_over() {
+            programme.step(&mut run);
         }
-        self
+        programme
     }
 
     #[must_use]
@@ -119,35 +179,97 @@ impl Programme {
         self.is_over
     }
 
+    /// The account of a timeline that has only one entry, once that is over.
+    ///
+    /// # Errors
+    /// When the failure could not happen.
+    pub fn only_account(&self) -> Result<&Account, LabError> {
+        let item = &self.items[0];
+        item.account().ok_or_else(|| item.error().cloned().unwrap_or(LabError::NeverBegins))
+    }
+
     /// Ends it here. The accounts that have not ended stay unfinished.
     pub fn stop(&mut self, cluster: &Cluster) {
+        if self.is_over {
+            return;
+        }
+        self.recorder.verify_data(cluster);
         self.findings = Findings::default();
         self.review(cluster);
+        if !matches!(self.length, Length::Brief { .. }) {
+            self.ask_why(cluster);
+        }
         self.is_over = true;
+        // Their replays hold whole clusters.
+        self.acts.clear();
+    }
 
+    fn conclude(&mut self, cluster: &Cluster) {
+        let latest = self.items.iter().rposition(|item| !item.only_looks());
+        self.stop(cluster);
+        if matches!(self.length, Length::Brief { .. }) {
+            return;
+        }
+
+        let mut whole = whole::account(&self.recorder, &self.items, cluster);
+        let expectations =
+            self.items.iter().filter_map(|item| item.cue.expect).chain(self.expected);
+        if self.fixed_end().is_some()
+            && expectations.into_iter().any(|expect| expect.requests_lost.is_some())
+        {
+            let late = whole::late_timeouts(cluster);
+            whole.outcome.requests_lost.late = late;
+            if let Some(index) = latest {
+                self.items[index].add_late_losses(late);
+            }
+        }
+        self.whole = Some(whole);
+    }
+
+    fn ask_why(&mut self, cluster: &Cluster) {
         let recorder = &self.recorder;
         let with = |ailment| {
             recorder.recording.lanes().filter(move |(_, it)| it.last().state.has(ailment))
         };
         let unwell = Ailment::ALL.into_iter().filter(|it| it.delays_recovery()).flat_map(with);
+
+        // Advice about a failed machine, such as a taint, means nothing before the failure.
+        let is_machine_out = with(Ailment::MachineOut).next().is_some();
+
+        // A Service, its Deployment and their visitors mostly have one cause between them.
+        let mut causes = Vec::new();
         for (lane, _) in unwell.take(CAUSES_MAX * 3) {
-            // A Service, its Deployment and their visitors mostly have one cause between them.
-            let cause =
-                self.findings.about(lane, recorder, cluster).and_then(|mut it| it.messages.pop());
-            if let Some(cause) = cause
-                && self.last_causes.iter().all(|it| it.id != cause.id)
+            let Some(mut finding) = self.findings.about(lane, recorder, cluster) else { continue };
+            let Some(cause) = finding.messages.pop().filter(|cause| !causes.contains(&cause.id))
+            else {
+                continue;
+            };
+            causes.push(cause.id);
+            self.last_causes.extend([cause].into_iter().chain(finding.root));
+
+            for remedy in
+                diagnosis_of(lane, recorder, cluster).into_iter().flat_map(|found| found.remedies)
             {
-                self.last_causes.push(cause);
+                let variant = match (remedy.patch(cluster), &remedy.change) {
+                    (Some(patch), _) => Variant { patches: vec![patch], ..Variant::default() },
+                    (None, Some(Change::Commands(lines))) if !is_machine_out => Variant {
+                        run: vec![Vec::from_iter(lines.lines()).join(" && ")],
+                        ..Variant::default()
+                    },
+                    _ => continue,
+                };
+                self.remedies.push((recorder.recording.secrets.hide_in(remedy.advice), variant));
+            }
+            if causes.len() == CAUSES_MAX {
+                break;
             }
         }
-        self.last_causes.truncate(CAUSES_MAX);
     }
 
     /// One for each field of `spec.expect`.
     #[must_use]
     pub fn verdicts_of_whole(&self) -> Vec<Verdict> {
-        let expected = ScenarioSpec::of(&self.scenario).expect;
-        expected.map_or_else(Vec::new, |it| verdict::judge(&it, self.whole.as_ref(), None))
+        self.expected.map_or_else(Vec::new, |it| verdict::judge(&it, self.whole.as_ref(), None, 0))
     }
 
     /// Those of the entries, and then those of the whole run.
@@ -177,7 +299,12 @@ impl Programme {
         self.acts.iter().map(Act::last_at).fold(self.started_at, SimTime::max)
     }
 
-    fn next_observation(&self) -> SimTime {
+    fn fixed_end(&self) -> Option<SimTime> {
+        let Length::Fixed(span) = self.length else { return None };
+        Some(self.started_at + span)
+    }
+
+    pub(crate) fn next_observation(&self) -> SimTime {
         let now = self.recording().until;
         let acted_at =
             if self.items.iter().any(Item::is_preparing) { now } else { self.acted_at() };
@@ -185,22 +312,38 @@ impl Programme {
             .items
             .iter()
             .filter_map(|item| item.next_due(self.started_at))
-            .chain(self.fixed_end);
+            .chain(self.fixed_end());
         due.filter(|at| *at > now).fold(now + self.recorder.interval(acted_at), SimTime::min)
     }
 
-    fn observe(&mut self, lesson: &Lesson, cluster: &Cluster) {
-        let (schedule, known) = (Schedule::of(lesson), self.acts.len());
-        let Self { recorder, acts, items, .. } = self;
-
+    /// Notes the commands that somebody has typed. With a replay, each is an act of its own.
+    fn note_typed(&mut self, cluster: &Cluster, replay: Option<&Replay>) {
+        let Self { recorder, acts, .. } = self;
         let typed = recorder.new_actions(cluster).into_iter();
         for action in typed.filter(|it| matches!(it.fact, Fact::Command { .. })) {
-            let act = Act { at: action.at, done_at: Some(action.at), ..Act::default() };
-            acts.push(act.naming(action.words(), &recorder.recording));
+            if replay.is_some() {
+                let (at, replay) = (action.at, replay.cloned());
+                let act = Act { started_at: at, at, done_at: Some(at), replay, ..Act::default() };
+                acts.push(act.naming(action.words(), &recorder.recording));
+            }
             recorder.note(action.at, action.fact);
         }
+    }
 
-        let mut stage = item::Stage { lesson, cluster, recorder, acts };
+    pub(crate) fn observe(&mut self, played: &Played<'_>) {
+        let Played { schedule, cluster, lesson } = *played;
+        let known = self.acts.len();
+        let Self { recorder, acts, items, started_at, model, .. } = self;
+
+        let mut stage = item::Stage {
+            schedule,
+            lesson,
+            cluster,
+            started_at: *started_at,
+            recorder,
+            model,
+            acts,
+        };
         let begun = &mut items[..schedule.begun_count()];
         begun.iter_mut().enumerate().for_each(|(index, it)| it.note_beginnings(index, &mut stage));
         stage.recorder.observe(cluster);
@@ -210,8 +353,7 @@ impl Programme {
             self.last_step = cluster.steps() + STEPS_MAX;
         }
         if self.is_due_to_end(cluster) {
-            self.stop(cluster);
-            self.whole = Some(whole::account(&self.recorder, &self.items, cluster));
+            self.conclude(cluster);
         } else if cluster.steps() >= self.last_step {
             self.stop(cluster);
             self.items
@@ -223,8 +365,10 @@ impl Programme {
 
     fn is_due_to_end(&mut self, cluster: &Cluster) -> bool {
         let now = cluster.now();
-        if let Some(end) = self.fixed_end {
-            return now >= end;
+        match self.length {
+            Length::Fixed(span) => return now >= self.started_at + span,
+            Length::Brief { lasting } => return self.has_brief_result(cluster, lasting),
+            Length::Full => {}
         }
 
         let last_cue = self.items.last().map_or(self.started_at, |it| self.started_at + it.cue.at);
@@ -240,9 +384,22 @@ impl Programme {
         self.items.iter().all(Item::is_over)
     }
 
+    fn has_brief_result(&mut self, cluster: &Cluster, lasting: SimDuration) -> bool {
+        if cluster.now() < self.reviewed_at + BRIEF_REVIEW_INTERVAL {
+            return false;
+        }
+        self.reviewed_at = cluster.now();
+        self.review(cluster);
+
+        let item = &self.items[0];
+        let outcome = item.account().map(|account| &account.outcome);
+        item.is_over()
+            && outcome.is_none_or(|it| it.recovered_after.is_some() || it.watched >= lasting)
+    }
+
     /// Works out the accounts from what has been recorded.
     fn review(&mut self, cluster: &Cluster) {
-        let is_final = self.fixed_end.is_some_and(|end| cluster.now() >= end);
+        let is_final = self.fixed_end().is_some_and(|end| cluster.now() >= end);
         let accounts = accounts(&self.recorder, &self.acts, &mut self.findings, cluster, is_final);
         for item in &mut self.items {
             item.take_account(&accounts);
@@ -258,7 +415,7 @@ impl LiveProgramme {
             scenario: Arc::clone(session.scenario()),
             ..Programme::of(past.lesson(), past.cluster())
         };
-        Self { programme, past, branch: Branch::of(session) }
+        Self { programme, past, branch: Branch::of(session), before_input: None }
     }
 
     /// Brings it up to the present of a session, whose learner may have gone back in time.
@@ -270,11 +427,21 @@ impl LiveProgramme {
             *self = Self::of(session);
         }
 
-        let Self { programme, past, .. } = self;
+        let Self { programme, past, before_input, .. } = self;
         let known = programme.recording().until;
         while !programme.is_over && programme.next_observation() <= session.present() {
-            past.advance(session, programme.next_observation());
-            programme.observe(past.lesson(), past.cluster());
+            let (now, next) = (past.cluster().now(), programme.next_observation());
+            let entries = session.journal().entries();
+            let later = entries[entries.partition_point(|entry| entry.at < now)..].iter();
+            if later.take_while(|entry| entry.at <= next).any(|entry| may_act(&entry.input)) {
+                let player = Player::continuing(past.lesson(), past.cluster());
+                *before_input = Some((next, Replay::new(player, programme.recorder.clone())));
+            }
+            before_input.take_if(|(at, _)| now.since(*at) > TYPING_DELAY);
+
+            past.advance(session, next);
+            programme.note_typed(past.cluster(), before_input.as_ref().map(|(_, replay)| replay));
+            programme.observe(&Played::in_lesson(past.lesson(), past.cluster()));
         }
         if !programme.is_over && programme.recording().until > known {
             programme.review(past.cluster());

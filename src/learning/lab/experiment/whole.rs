@@ -1,6 +1,8 @@
 //! What a whole run has cost, whichever entry is to blame.
 
 use podlab_cluster::Cluster;
+use podlab_engine::SortedSet;
+use podlab_network::{Load, Outcome};
 
 use super::item::Item;
 use crate::account::{Account, Act, HarmKind, Measure, Unmeasured, accounts, latency};
@@ -10,7 +12,12 @@ use crate::recording::Ailment;
 /// That of one act which stands for the whole timeline.
 pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) -> Account {
     let recording = &recorder.recording;
-    let act = Act { at: recording.from, done_at: Some(recording.from), ..Act::default() };
+    let act = Act {
+        started_at: recording.from,
+        at: recording.from,
+        done_at: Some(recording.from),
+        ..Act::default()
+    };
     let mut whole =
         accounts(recorder, &[act], &mut Findings::default(), cluster, true).swap_remove(0);
     let parts = || items.iter().filter_map(Item::account).map(|it| &it.outcome);
@@ -23,7 +30,6 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         failures.peek().is_some() && failures.all(|it| it.outcome.requests_lost.gap.is_some());
     outcome.requests_lost = Measure {
         own: requests.lost,
-        anyway: 0,
         still_grows: recording
             .clients
             .iter()
@@ -33,11 +39,12 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         } else {
             is_unreached.then_some(Unmeasured::Unreached)
         },
+        ..Measure::default()
     };
     outcome.requests_sent = requests.sent;
     outcome.latency_millis = latency(recording, recording.period());
     outcome.watched = recording.period().length();
-    outcome.has_data |= parts().any(|it| it.has_data);
+    outcome.has_data |= recording.databases.is_empty() && parts().any(|it| it.has_data);
     outcome.stop = recording.stops.iter().max_by_key(|it| it.took).copied();
     outcome.seconds_without_pod.own = parts()
         .map(|it| it.seconds_without_pod.own)
@@ -62,6 +69,20 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         items.iter().find_map(doubt).or(whole.doubt.filter(|it| *it != Unmeasured::Blocked));
     whole.is_running = items.iter().filter_map(Item::account).any(|it| it.is_running);
     whole
+}
+
+/// How many of the requests that are open in this cluster will time out.
+pub(super) fn late_timeouts(cluster: &Cluster) -> u64 {
+    let timeouts =
+        |load: &Load| load.total().of(Outcome::TimedOut) + load.total().of(Outcome::Denied);
+    let (mut copy, mut late) = (cluster.clone(), 0);
+    for limit in SortedSet::from_iter(cluster.loads().iter().map(|load| load.spec.timeout)) {
+        copy.run_until(cluster.now() + limit);
+        let pairs =
+            cluster.loads().iter().zip(copy.loads()).filter(|(load, _)| load.spec.timeout == limit);
+        late += pairs.map(|(before, after)| timeouts(after) - timeouts(before)).sum::<u64>();
+    }
+    late
 }
 
 fn doubt(item: &Item) -> Option<Unmeasured> {

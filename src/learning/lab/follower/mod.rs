@@ -183,7 +183,7 @@ impl Follower {
         }
 
         let length = self.account().map(Account::length);
-        self.notice_action(cluster);
+        self.notice_action(session);
         self.observe(session);
         self.review_repairs(cluster);
         self.look(cluster);
@@ -308,8 +308,11 @@ impl Follower {
             self.state.runs.begin(&plan, &before);
         }
         self.state.aside = None;
-        self.state.trouble =
-            Some(self.begin(Watch::of_script(&before, plan, script), before, is_learners));
+        self.state.trouble = Some(self.begin(
+            Watch::of_script(session.scenario(), &before, plan, script),
+            before,
+            is_learners,
+        ));
     }
 
     fn note_repair(&mut self, purpose: &Purpose, at: SimTime, script: u64) {
@@ -343,7 +346,7 @@ impl Follower {
     }
 
     /// A command or a fault begins a new account, unless it may be the cure for the present one.
-    fn notice_action(&mut self, cluster: &Cluster) {
+    fn notice_action(&mut self, session: &Session) {
         let latest = self.state.aside.as_ref().or(self.trouble());
         let is_free = !self.repairs().is_running()
             && latest.is_none_or(|Trouble { watch, .. }| {
@@ -356,9 +359,13 @@ impl Follower {
             });
 
         if let Some(before) = self.recent.clone().filter(|_| is_free)
-            && let Some(action) = actions(cluster, before.trace().len()).next()
+            && let Some(action) = actions(session.cluster(), before.trace().len()).next()
         {
-            let new = Some(self.begin(Watch::of_action(&before, &action), before, false));
+            let new = Some(self.begin(
+                Watch::of_action(session.scenario(), &before, &action),
+                before,
+                false,
+            ));
             let has_result =
                 self.trouble().is_some_and(|it| it.is_learners && it.watch.refusal().is_none());
             if has_result {

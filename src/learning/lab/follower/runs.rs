@@ -7,7 +7,7 @@ use podlab_scenario::failure::{Cost, Plan, Repeat};
 
 use super::setup::{Difference, Setup};
 use crate::account::Outcome;
-use crate::comparison::{cost_to_compare, size};
+use crate::comparison::Scale;
 use crate::watch::Watch;
 
 /// The oldest are forgotten.
@@ -147,13 +147,13 @@ impl Runs {
         }));
 
         let outcomes = Vec::from_iter(runs.iter().map(|(.., outcome)| outcome.clone()));
-        let cost = cost_to_compare(last.failure.cost, &outcomes[..1], outcomes.iter());
+        let scale = Scale::new(last.failure.cost, &outcomes[0], &outcomes[..1], outcomes.iter());
         let rows = runs.iter().enumerate().map(|(index, (_, setup, outcome))| RunRow {
             differences: runs[index.saturating_sub(1)].1.differences(setup),
             outcome: outcome.clone(),
-            size: size(cost, &outcomes[0], outcome),
+            size: scale.size(outcome),
             is_harmless: outcome.is_harmless(),
         });
-        Some(RunTable { cost, rows: rows.collect() })
+        Some(RunTable { cost: scale.cost, rows: rows.collect() })
     }
 }

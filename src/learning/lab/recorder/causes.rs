@@ -13,7 +13,7 @@ use podlab_scenario::failure::{hook_lacks_shell, workload_of};
 use podlab_scenario::script::Effect;
 
 use super::machines::Machines;
-use super::pods::{Known, Pods, has_called, has_claim, is_meant_to_last};
+use super::pods::{Known, Pods, has_claim, is_meant_to_last};
 use super::stops::Stops;
 use crate::recording::{Fact, Machine, Recording, shortened};
 
@@ -105,9 +105,6 @@ impl Reader<'_> {
 
         for fact in facts {
             let lane = known.lane(self.recording);
-            if fact.is_crash() && has_called(self.cluster, pod) {
-                self.recording.callers.insert(self.recording[lane].group);
-            }
             self.recording.say(cause.at, lane, fact);
         }
     }

@@ -15,7 +15,7 @@ const ROOM_MIN: u64 = 1 << 20;
 pub(super) fn apply(write: &Write, pods: &Pods, recording: &mut Recording) {
     let (at, lane) = (write.at, recording.lane(Subject::Claim(write.key.clone())));
     let Some(claim) = write.new.as_ref().and_then(|it| it.get::<PersistentVolumeClaim>()) else {
-        return recording.set(at, lane, State::Absent, None);
+        return recording.set(at, lane, State::Absent);
     };
 
     let phase = match claim.status.as_ref().and_then(|it| it.phase.as_deref()) {
@@ -28,7 +28,7 @@ pub(super) fn apply(write: &Write, pods: &Pods, recording: &mut Recording) {
         return;
     }
 
-    recording.set(at, lane, state, None);
+    recording.set(at, lane, state);
     let uses_it =
         |pod: &Pod| pod.node().is_some() && claims_of(pod).any(|it| it.claim == write.key);
     if phase == "Bound" {
@@ -68,7 +68,7 @@ pub(super) fn measure(cluster: &Cluster, pods: &Pods, recording: &mut Recording)
             if let State::Claim { phase, is_full: was_full } = recording[lane].last().state.clone()
                 && was_full != is_full
             {
-                recording.set(cluster.now(), lane, State::Claim { phase, is_full }, None);
+                recording.set(cluster.now(), lane, State::Claim { phase, is_full });
                 let fact = if is_full { Fact::ClaimFull {} } else { Fact::ClaimHasRoom {} };
                 recording.say(cluster.now(), lane, fact);
             }

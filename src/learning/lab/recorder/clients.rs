@@ -3,16 +3,12 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::{Kind, ObjectKey};
+use podlab_engine::{SimDuration, SimTime};
 use podlab_network::{Load, Outcome};
 use podlab_scenario::assumptions::visitors;
 
 use super::latency::Stopwatch;
-use super::pods::Pods;
-use crate::recording::{
-    Client, Count, Fact, LaneId, Loss, Recording, Requests, State, Subject, Timeouts,
-};
+use crate::recording::{Client, Count, Fact, Loss, Recording, Requests, State, Subject};
 
 /// A client counts as served once it has lost no request for this long.
 const QUIET: SimDuration = SimDuration::from_secs(2);
@@ -77,7 +73,6 @@ impl Clients {
                 service: visitors::service_of(cluster, spec),
                 patience,
                 counts: Vec::new(),
-                timeouts: Vec::new(),
                 durations: Vec::new(),
             });
             let stale = stale_timeouts(load, now);
@@ -95,7 +90,7 @@ impl Clients {
         Self { meters }
     }
 
-    pub(super) fn observe(&mut self, cluster: &Cluster, pods: &Pods, recording: &mut Recording) {
+    pub(super) fn observe(&mut self, cluster: &Cluster, recording: &mut Recording) {
         for (index, (meter, load)) in self.meters.iter_mut().zip(cluster.loads()).enumerate() {
             if recording.until <= recording.from + recording.clients[index].patience {
                 meter.stale = stale_timeouts(load, recording.from);
@@ -122,9 +117,8 @@ impl Clients {
                         .chain([sent_at(last, outcome, patience)]);
                     meter.failing_until = sent.fold(meter.failing_until, SimTime::max);
 
-                    let slice = Slice { cluster, pods, index, lost, served, how: loss_of(outcome) };
+                    let slice = Slice { cluster, index, lost, served, how: loss_of(outcome) };
                     meter.note_losses(&slice, recording);
-                    slice.note_timeouts(at, recording);
                 }
                 _ => {
                     meter.is_served_since_loss |= served > 0;
@@ -144,33 +138,10 @@ impl Clients {
 /// The requests of one client that have ended since the last observation.
 struct Slice<'a> {
     cluster: &'a Cluster,
-    pods: &'a Pods,
     index: usize,
     lost: u64,
     served: u64,
     how: Loss,
-}
-
-impl Slice<'_> {
-    fn note_timeouts(&self, at: SimTime, recording: &mut Recording) {
-        let mut by_address: SortedMap<_, u64> = SortedMap::new();
-        for request in self.cluster.recent_requests().filter(|it| it.load == self.index) {
-            if let (Outcome::TimedOut, Some(address)) = (request.outcome, request.endpoint)
-                && request.at > recording.until
-            {
-                *by_address.entry(address).or_default() += u64::from(request.count);
-            }
-        }
-
-        // The log also has the stale timeouts, which are not among the losses.
-        let mut left = self.lost;
-        for (address, count) in by_address {
-            let Some(known) = self.pods.with_address(&address.to_string()) else { continue };
-            let timeouts = Timeouts { at, pod: known.lane(recording), count: count.min(left) };
-            left -= timeouts.count;
-            recording.clients[self.index].timeouts.push(timeouts);
-        }
-    }
 }
 
 impl Meter {
@@ -205,15 +176,7 @@ impl Meter {
         };
 
         let load = &slice.cluster.loads()[slice.index];
-        let pod = first.and_then(|it| slice.pods.with_address(&it.endpoint?.to_string()));
-        let through = match pod {
-            Some(known) => Some(known.lane(recording)),
-            None if let Some(key) = &recording.clients[slice.index].service => {
-                recording.find(&Subject::Service(key.clone()))
-            }
-            None => service_called(load, how, recording),
-        };
-        recording.set(at, lane, State::Losing { how, is_total: total.is_some() }, through);
+        recording.set(at, lane, State::Losing { how, is_total: total.is_some() });
 
         if is_news {
             recording.say(at, lane, Fact::RequestsFail { how: how.name() });
@@ -235,7 +198,7 @@ impl Meter {
         }
 
         let lead = last.since(self.failing_until);
-        recording.set(last + INSTANT, lane, State::Served { lead }, None);
+        recording.set(last + INSTANT, lane, State::Served { lead });
         recording.say(
             recording[lane].last().from,
             lane,
@@ -256,14 +219,6 @@ fn stale_timeouts(load: &Load, start: SimTime) -> u64 {
 
 fn sent_at(ended_at: SimTime, outcome: Outcome, patience: SimDuration) -> SimTime {
     if loss_of(outcome) == Loss::Timeout { ended_at.saturating_sub(patience) } else { ended_at }
-}
-
-/// The Service at which a request that has reached no Pod has ended.
-fn service_called(load: &Load, how: Loss, recording: &Recording) -> Option<LaneId> {
-    let host = if how == Loss::NoName { "kube-dns.kube-system" } else { &load.spec.host };
-    let mut labels = host.split('.');
-    let (name, namespace) = (labels.next()?, labels.next().unwrap_or("default"));
-    recording.find(&Subject::Service(ObjectKey::new(Kind::Service, namespace, name)))
 }
 
 fn loss_of(outcome: Outcome) -> Loss {

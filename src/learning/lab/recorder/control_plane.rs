@@ -119,7 +119,7 @@ impl ControlPlane {
             }
 
             let at = if leader.is_some() { now } else { lost_at };
-            recording.set(at, lane, state, None);
+            recording.set(at, lane, state);
             let fact = match (component, leader.clone()) {
                 (ComponentName::Etcd, Some(node)) => Fact::EtcdLeader { node },
                 (ComponentName::Etcd, None) => continue,
@@ -131,12 +131,7 @@ impl ControlPlane {
         }
 
         let is_writable = self.is_writable();
-        recording.set(
-            if is_writable { now } else { lost_at },
-            api,
-            State::Api { is_writable },
-            None,
-        );
+        recording.set(if is_writable { now } else { lost_at }, api, State::Api { is_writable });
         if is_writable && !old.is_writable() {
             recording.say(now, api, Fact::ApiBack {});
         }

@@ -1,9 +1,12 @@
 //! Whether each database still has its marker, whenever another process has taken over.
 
+use std::sync::Arc;
+
 use podlab_cluster::{Cluster, stand_ins};
 use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_model::{Meta, ObjectKey, Pod};
 use podlab_scenario::assumptions::markers;
+use podlab_scenario::failure::host_data_folder;
 
 use super::pods::Pods;
 use crate::recording::{Fact, LaneId, Phase, Recording};
@@ -17,34 +20,39 @@ pub(super) struct Data {
 #[derive(Clone)]
 struct Keeper {
     lane: LaneId,
-    uid: String,
-    restarts: i32,
+    pod: Arc<Pod>,
     since: SimTime,
 }
 
 impl Keeper {
-    fn of(pod: &Pod, pods: &Pods, recording: &mut Recording) -> Self {
-        let (lane, restarts) = (pods.lane_of(pod, recording), restarts_of(pod));
-        let since = recording[lane].last().from;
-        Self { lane, uid: pod.metadata.uid().to_owned(), restarts, since }
+    fn of(pod: &Arc<Pod>, pods: &Pods, recording: &mut Recording) -> Self {
+        let lane = pods.lane_of(pod, recording);
+        Self { lane, pod: Arc::clone(pod), since: recording[lane].last().from }
     }
 
     fn is(&self, pod: &Pod) -> bool {
-        self.uid == pod.metadata.uid() && self.restarts == restarts_of(pod)
+        self.pod.metadata.uid() == pod.metadata.uid() && restarts_of(&self.pod) == restarts_of(pod)
     }
 
     /// The loss is dated to its end, and so belongs to whatever has caused that.
-    fn note_loss(&self, recording: &mut Recording) {
+    fn note_loss(&self, successor: &Pod, recording: &mut Recording) {
         let lane = &recording[self.lane];
         let mut later = lane.spans.iter().filter(|it| it.from >= self.since);
         let end = later.find(|span| {
             span.state.pod().is_none_or(|it| {
                 it.is_deleted
                     || matches!(it.phase, Phase::Off | Phase::Succeeded | Phase::Failed)
-                    || it.restarts > self.restarts
+                    || it.restarts > restarts_of(&self.pod)
             })
         });
-        recording.say(end.unwrap_or(lane.last()).from, self.lane, Fact::MarkerLost {});
+        let at = end.unwrap_or(lane.last()).from;
+        recording.say(at, self.lane, Fact::MarkerLost {});
+
+        let node = self.pod.node_name();
+        if let Some(path) = host_data_folder(&self.pod).filter(|_| successor.node_name() != node) {
+            let fact = Fact::DataLeftOnNode { path: path.to_owned(), node: node.into() };
+            recording.say(at, self.lane, fact);
+        }
     }
 }
 
@@ -71,6 +79,17 @@ impl Data {
         data
     }
 
+    pub(super) fn verify(&mut self, cluster: &Cluster, pods: &Pods, recording: &mut Recording) {
+        self.keepers.retain(|workload, keeper| {
+            let holder = pods.of(workload).find(|pod| keeper.is(pod) && pod.is_ready());
+            let is_gone = holder.is_some_and(|pod| markers::is_in(cluster, pod) == Some(false));
+            if is_gone {
+                recording.say(cluster.now(), keeper.lane, Fact::MarkerLost {});
+            }
+            !is_gone
+        });
+    }
+
     pub(super) fn observe(&mut self, cluster: &Cluster, pods: &Pods, recording: &mut Recording) {
         self.keepers.retain(|workload, keeper| {
             let staying = Vec::from_iter(
@@ -84,7 +103,7 @@ impl Data {
                 staying.iter().map(|it| markers::is_in(cluster, it)).collect();
             let Some(answers) = answers.filter(|it| !it.is_empty()) else { return true };
             let Some(holder) = answers.iter().position(|has_it| *has_it) else {
-                keeper.note_loss(recording);
+                keeper.note_loss(staying[0], recording);
                 return false;
             };
 

@@ -2,10 +2,10 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_explain::diagnosis::{self, Health, Message, diagnose};
+use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Message, diagnose};
 
 use super::Recorder;
-use crate::recording::{Ailment, Fact, LaneId, Machine, State, Subject};
+use crate::recording::{Ailment, Fact, LaneId, Machine, State, Subject, shortened};
 
 /// Asking at every observation would be slow.
 const INTERVAL: SimDuration = SimDuration::from_secs(10);
@@ -16,6 +16,8 @@ pub(crate) struct Finding {
     pub(crate) is_progressing: bool,
     /// The symptom, and the cause if that is something else.
     pub(crate) messages: Vec<Message>,
+    /// The field from which the cause comes.
+    pub(crate) root: Option<Message>,
 }
 
 /// The recent answers. `None` stands for one that has found nothing wrong.
@@ -39,7 +41,12 @@ impl Findings {
     }
 }
 
-fn ask(lane: LaneId, recorder: &Recorder, cluster: &Cluster) -> Option<Finding> {
+/// `None` if *why* finds nothing wrong.
+pub(crate) fn diagnosis_of(
+    lane: LaneId,
+    recorder: &Recorder,
+    cluster: &Cluster,
+) -> Option<Diagnosis> {
     let recording = &recorder.recording;
     let component = |component| diagnosis::Subject::Component { component, node: None };
     let subject = match &recording[lane].subject {
@@ -49,15 +56,33 @@ fn ask(lane: LaneId, recorder: &Recorder, cluster: &Cluster) -> Option<Finding> 
         other => diagnosis::Subject::Object(other.key()?),
     };
 
-    let found = diagnose(cluster, &subject);
-    if found.health == Health::Healthy {
-        return None;
-    }
+    Some(diagnose(cluster, &subject)).filter(|found| found.health != Health::Healthy)
+}
+
+fn ask(lane: LaneId, recorder: &Recorder, cluster: &Cluster) -> Option<Finding> {
+    let (found, secrets) = (diagnosis_of(lane, recorder, cluster)?, &recorder.recording.secrets);
     let mut messages = Vec::from(
-        [found.symptom(), found.cause()].map(|it| recording.secrets.hide_in(it.finding.clone())),
+        [found.symptom(), found.cause()].map(|link| secrets.hide_in(link.finding.clone())),
     );
     messages.dedup();
-    Some(Finding { is_progressing: found.health == Health::Progressing, messages })
+
+    let root = root_field(&found, cluster).map(|fact| secrets.hide_in(fact.into()));
+    Some(Finding { is_progressing: found.health == Health::Progressing, messages, root })
+}
+
+/// The field that somebody wrote, which may be another than the one that does the harm.
+fn root_field(found: &Diagnosis, cluster: &Cluster) -> Option<Fact> {
+    let Culprit::Field(field) = &found.root.as_ref()?.culprit else { return None };
+    let value = field.value(cluster).filter(|_| !field.is_secret())?;
+    let (object, value) = (field.object.to_string(), shortened(&value.to_string()));
+    let path = field.path().trim_start_matches('.').to_owned();
+
+    let is_about_request =
+        matches!(found.cause().finding.id, "pod-requests-too-much" | "pod-larger-than-nodes");
+    if is_about_request && field.pointer.contains("/resources/limits/") {
+        return Some(Fact::RequestFromLimit { object, path, value });
+    }
+    Some(Fact::RootField { object, path, value })
 }
 
 /// Whether something is broken, or is still changing.

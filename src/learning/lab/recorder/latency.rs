@@ -92,7 +92,7 @@ impl Stopwatch {
         if is_quiet && streak.is_told {
             // Without answers, the client's own lane tells what has become of them.
             let lane = recording.lane(Subject::Latency(self.client));
-            recording.set(streak.last, lane, if is_answered { fast } else { State::Absent }, None);
+            recording.set(streak.last, lane, if is_answered { fast } else { State::Absent });
             if is_answered {
                 recording.say(streak.last, lane, Fact::FastAgain {});
             }
@@ -103,7 +103,7 @@ impl Stopwatch {
         {
             streak.is_told = true;
             let lane = recording.lane_from(Subject::Latency(self.client), None, fast);
-            recording.set(streak.from, lane, State::Latency { millis, is_slow: true }, None);
+            recording.set(streak.from, lane, State::Latency { millis, is_slow: true });
             recording.say(streak.from, lane, Fact::RequestsSlow { millis, usual });
         }
         if is_quiet {

@@ -83,7 +83,7 @@ impl Machines {
         let Some(node) = write.new.as_ref().and_then(|it| it.get::<Node>()) else {
             if self.nodes.remove(name).is_some() {
                 let lane = lane_of(name, recording);
-                recording.set(write.at, lane, State::Absent, None);
+                recording.set(write.at, lane, State::Absent);
             }
             return;
         };
@@ -108,7 +108,7 @@ impl Machines {
 
     fn record(&self, at: SimTime, name: &str, recording: &mut Recording) -> LaneId {
         let lane = lane_of(name, recording);
-        recording.set(at, lane, State::Machine(self.state_of(name)), None);
+        recording.set(at, lane, State::Machine(self.state_of(name)));
         lane
     }
 
@@ -212,8 +212,9 @@ fn change(cluster: &Cluster, at: SimTime, old: &Node, new: &Node) -> Option<Fact
 
 /// The node controller has given a silent node up.
 fn given_up(cluster: &Cluster, at: SimTime, node: &str) -> Fact {
-    /// It looks at the nodes every five seconds, and may just have missed one look.
-    const LATENESS_MAX: SimDuration = SimDuration::from_secs(10);
+    /// It looks at the nodes every five seconds, and may notice both the last heartbeat and the end of
+    /// the wait a look late. A takeover adds at least 15 s.
+    const LATENESS_MAX: SimDuration = SimDuration::from_secs(13);
 
     let lease = cluster.object(&ObjectKey::new(Kind::Lease, "kube-node-lease", node));
     let renewed =

@@ -13,6 +13,7 @@ mod findings;
 mod latency;
 mod machines;
 mod pods;
+mod probes;
 mod quotas;
 mod services;
 mod stops;
@@ -20,14 +21,16 @@ mod store;
 mod workloads;
 
 use podlab_cluster::{Cluster, Fault};
-use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::stand_in_images;
 use podlab_model::{Kind, ObjectKey};
 
 pub(crate) use causes::{Action, actions};
 pub use findings::is_troubled;
-pub(crate) use findings::{Finding, Findings, first_trouble, trouble_in};
+pub(crate) use findings::{Finding, Findings, diagnosis_of, first_trouble, trouble_in};
 pub(crate) use machines::toleration_of;
+pub(crate) use probes::SILENCE_MIN;
+pub(crate) use services::Backend;
 pub(crate) use workloads::{LASTING_KINDS, is_rolled_out};
 
 use crate::recording::{Fact, Recording, Subject};
@@ -36,6 +39,7 @@ use control_plane::ControlPlane;
 use data::Data;
 use machines::Machines;
 use pods::Pods;
+use probes::Probes;
 use services::Services;
 use stops::Stops;
 use store::{Cursor, Write};
@@ -50,6 +54,7 @@ pub(crate) struct Recorder {
     machines: Machines,
     pods: Pods,
     services: Services,
+    probes: Probes,
     stops: Stops,
     data: Data,
     control_plane: ControlPlane,
@@ -66,6 +71,7 @@ impl Recorder {
             machines: Machines::default(),
             pods: Pods::default(),
             services: Services::default(),
+            probes: Probes::default(),
             stops: Stops::default(),
             data: Data::default(),
             control_plane: ControlPlane::of(cluster),
@@ -84,6 +90,12 @@ impl Recorder {
         recorder.pods.workloads.age(&mut recorder.recording);
         claims::measure(cluster, &recorder.pods, &mut recorder.recording);
         recorder.data = Data::new(cluster, &recorder.pods, &mut recorder.recording);
+        recorder.probes.observe(
+            cluster,
+            &recorder.services,
+            &recorder.pods,
+            &mut recorder.recording,
+        );
         recorder.recording.forget_history();
         recorder
     }
@@ -136,8 +148,9 @@ impl Recorder {
         claims::measure(cluster, pods, recording);
         self.data.observe(cluster, pods, recording);
         self.services.examine(cluster, recording);
+        self.probes.observe(cluster, &self.services, pods, recording);
         self.control_plane.observe(cluster, fault_at, recording);
-        self.clients.observe(cluster, pods, recording);
+        self.clients.observe(cluster, recording);
         recording.until = cluster.now();
         self.list_waits();
     }
@@ -169,9 +182,26 @@ impl Recorder {
         self.recording.waits = waits;
     }
 
-    /// The workloads that are behind a Service, and that nobody has called of late.
-    pub(crate) fn unreached(&self, cluster: &Cluster) -> SortedSet<ObjectKey> {
-        self.services.unreached(cluster, &self.pods)
+    /// The workloads that are behind a Service.
+    pub(crate) fn backends(&self, cluster: &Cluster) -> SortedMap<ObjectKey, Backend> {
+        self.services.backends(cluster, &self.pods)
+    }
+
+    /// Looks for the test records even where no process has changed, since a command can delete one.
+    pub(crate) fn verify_data(&mut self, cluster: &Cluster) {
+        self.data.verify(cluster, &self.pods, &mut self.recording);
+    }
+
+    /// Whether something may go wrong in this cluster even if nobody acts.
+    pub(crate) fn is_unsettled(&self, cluster: &Cluster) -> bool {
+        let mut states = self.recording.lanes().map(|(_, lane)| &lane.last().state);
+        let recently = cluster.now().saturating_sub(BUSY_TIME);
+        states.any(|state| {
+            state.is_unwell() || state.pod().is_some_and(|pod| pod.is_deleted || pod.restarts > 0)
+        }) || cluster
+            .loads()
+            .iter()
+            .any(|load| load.last_failure().is_some_and(|(at, _)| at > recently))
     }
 
     /// The images of a workload for which a stand-in runs.

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_cluster::trace::contacts_of;
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
@@ -67,9 +66,12 @@ impl Pods {
     }
 
     fn keep(&mut self, known: Known, recording: &mut Recording) {
-        recording.has_data = recording.has_data || has_claim(&known.pod) || is_database(&known.pod);
         let key = key_of(&known.pod);
+        if is_database(&known.pod) {
+            recording.databases.insert(workload_of(&known.pod));
+        }
         if has_claim(&known.pod) {
+            recording.claimants.insert(workload_of(&known.pod));
             self.claimants.insert(key.clone());
         }
         self.known.insert(key, Arc::new(known));
@@ -81,10 +83,6 @@ impl Pods {
 
     pub(super) fn lane_of(&self, pod: &Pod, recording: &mut Recording) -> LaneId {
         self.get(&key_of(pod)).expect("it is one of these").lane(recording)
-    }
-
-    pub(super) fn with_address(&self, address: &str) -> Option<&Arc<Known>> {
-        self.known.values().chain(self.removed.values()).find(|it| it.pod.ip() == address)
     }
 
     /// The names of a workload's Pods begin with its own.
@@ -125,9 +123,6 @@ impl Pods {
         for fact in facts.into_iter().flatten() {
             recording.say(at, lane, fact);
         }
-        if !pod.is_ready() && has_called(cluster, pod) {
-            recording.callers.insert(recording[lane].group);
-        }
         for fact in symptoms(pod) {
             self.say_once(at, key, fact, recording);
         }
@@ -139,14 +134,13 @@ impl Pods {
             Some(old) => old.lane(recording),
             None => lane_of(&new.pod, State::Absent, recording),
         };
-        let node = new.state.node.clone().and_then(|name| recording.find(&Subject::Node(name)));
-        recording.set(at, lane, State::Pod(new.state.clone()), node);
+        recording.set(at, lane, State::Pod(new.state.clone()));
 
         // A Pod whose labels are changed may leave one workload for another.
         let left = old.map(|old| self.workloads.count(&old.pod, Some(&old.state), None));
         let joined = self.workloads.count(&new.pod, None, Some(&new.state));
         for workload in left.iter().chain([&joined]) {
-            self.workloads.record(at, workload, Some(lane), recording);
+            self.workloads.record(at, workload, recording);
         }
         self.keep(new, recording);
         lane
@@ -155,9 +149,9 @@ impl Pods {
     fn remove(&mut self, cluster: &Cluster, write: &Write, recording: &mut Recording) {
         let Some(old) = self.known.remove(&write.key) else { return };
         let (at, lane, pod) = (write.at, old.lane(recording), &old.pod);
-        recording.set(at, lane, State::Absent, None);
+        recording.set(at, lane, State::Absent);
         let workload = self.workloads.count(pod, Some(&old.state), None);
-        self.workloads.record(at, &workload, Some(lane), recording);
+        self.workloads.record(at, &workload, recording);
 
         if !old.state.is_deleted
             && let Some(fact) = departure(cluster, &old)
@@ -295,7 +289,8 @@ impl Known {
         };
 
         let (status, is_ready, node) = (status.into(), pod.is_ready(), pod.node().cloned());
-        let state = PodState { phase, status, is_ready, is_deleted, restarts, node };
+        let is_cut_off = machines.silence_of(pod.node_name()) == Some(Machine::CutOff);
+        let state = PodState { phase, status, is_ready, is_deleted, is_cut_off, restarts, node };
         Self {
             pod,
             state,
@@ -324,14 +319,6 @@ pub(super) fn is_meant_to_last(pod: &Pod) -> bool {
 
 pub(super) fn has_claim(pod: &Pod) -> bool {
     pod.spec.volumes.iter().flatten().any(|it| it.persistent_volume_claim.is_some())
-}
-
-pub(super) fn has_called(cluster: &Cluster, pod: &Pod) -> bool {
-    let Some(node) = cluster.node(pod.node_name()) else { return false };
-    let mut sandboxes = node.machine.sandboxes_of(pod.metadata.uid());
-    sandboxes.any(|sandbox| {
-        contacts_of(cluster, node, sandbox.id).is_some_and(|it| !it.contacts.is_empty())
-    })
 }
 
 fn changes(cluster: &Cluster, old: &Known, new: &Known, machines: &Machines) -> Vec<Fact> {

@@ -9,7 +9,7 @@ use crate::recording::{Recording, State, Subject};
 pub(super) fn apply(write: &Write, recording: &mut Recording) {
     let lane = recording.lane(Subject::Quota(write.key.clone()));
     let state = write.new.as_ref().and_then(|it| tightest(it.get::<ResourceQuota>()?));
-    recording.set(write.at, lane, state.unwrap_or(State::Absent), None);
+    recording.set(write.at, lane, state.unwrap_or(State::Absent));
 }
 
 /// `None` until its controller has counted.

@@ -11,7 +11,7 @@ use podlab_scenario::failure::workload_of;
 
 use super::pods::Pods;
 use super::store::Write;
-use crate::recording::{Fact, Name, Phase, Recording, Span, State, Subject};
+use crate::recording::{Fact, Name, Phase, Recording, State, Subject};
 
 /// A Pod that has not called a server for this long does not need it for its visitors.
 const CALL_INTERVAL_MAX: SimDuration = SimDuration::from_secs(5);
@@ -23,21 +23,22 @@ const EXAMINATION_INTERVAL: SimDuration = SimDuration::from_secs(10);
 #[derive(Clone, Default)]
 pub(super) struct Services {
     /// By Service and by their own names.
-    slices: SortedMap<ObjectKey, SortedMap<Name, Object>>,
-    /// Those whose ports have changed.
-    doubtful: SortedMap<ObjectKey, Doubt>,
+    pub(super) slices: SortedMap<ObjectKey, SortedMap<Name, Object>>,
+    /// Those whose ports have changed, with the instant from which *why*'s next answer holds.
+    doubtful: SortedMap<ObjectKey, SimTime>,
 }
 
-#[derive(Clone, Copy)]
-struct Doubt {
-    edited_at: SimTime,
-    /// From when *why*'s next answer holds.
-    since: SimTime,
+/// A workload behind at least one Service.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Backend {
+    pub(crate) services: SortedSet<ObjectKey>,
+    /// Whether anybody has called it recently.
+    pub(crate) is_reached: bool,
 }
 
-struct Endpoint {
-    pod: Option<ObjectKey>,
-    is_ready: bool,
+pub(super) struct Endpoint {
+    pub(super) pod: Option<ObjectKey>,
+    pub(super) is_ready: bool,
     is_serving: bool,
 }
 
@@ -46,7 +47,7 @@ impl Services {
         let [old, new] = [&write.old, &write.new]
             .map(|it| it.as_ref()?.get::<Service>()?.spec.as_ref()?.ports.as_ref());
         if old.is_some() && old != new {
-            self.doubtful.insert(write.key.clone(), Doubt { edited_at: write.at, since: write.at });
+            self.doubtful.insert(write.key.clone(), write.at);
         }
     }
 
@@ -57,15 +58,15 @@ impl Services {
         let (at, lane) = (write.at, recording.lane(Subject::Service(key.clone())));
 
         let slices = self.slices.entry(key.clone()).or_default();
-        if let Some(doubt) = self.doubtful.get_mut(&key) {
-            doubt.since = at;
+        if let Some(since) = self.doubtful.get_mut(&key) {
+            *since = at;
         }
         let old = match &write.new {
             Some(slice) => slices.insert(write.key.name.clone(), slice.clone()),
             None => slices.remove(&write.key.name),
         };
         if slices.is_empty() {
-            return recording.set(at, lane, State::Absent, None);
+            return recording.set(at, lane, State::Absent);
         }
 
         let all = Vec::from_iter(slices.values().flat_map(endpoints));
@@ -80,11 +81,12 @@ impl Services {
             recording[lane].last().state.pod().is_none_or(|pod| pod.phase != Phase::Ready)
         });
 
-        let mut is_misrouted = false;
-        if let State::Endpoints { ready: before, is_misrouted: was_so, .. } =
-            recording[lane].last().state
+        let (mut is_misrouted, mut is_silent) = (false, false);
+        if let State::Endpoints {
+            ready: before, is_misrouted: was_so, is_silent: was_silent, ..
+        } = recording[lane].last().state
         {
-            is_misrouted = was_so;
+            (is_misrouted, is_silent) = (was_so, was_silent && ready > 0);
             if ready == 0 && before > 0 {
                 let is_by_selector = all.is_empty() && !dropped.is_empty() && ailing.is_none();
                 recording.say(at, lane, Fact::NoEndpoints { is_by_selector });
@@ -95,15 +97,14 @@ impl Services {
                 recording.say(at, lane, Fact::FewerEndpoints { count: ready });
             }
         }
-        let through = ailing.map(|known| known.lane(recording));
-        recording.set(at, lane, State::Endpoints { ready, leaving, is_misrouted }, through);
+        recording.set(at, lane, State::Endpoints { ready, leaving, is_misrouted, is_silent });
     }
 
     /// A Service with a wrong port has all its endpoints, so only *why* can tell that it is broken.
     pub(super) fn examine(&mut self, cluster: &Cluster, recording: &mut Recording) {
-        self.doubtful.retain(|key, Doubt { edited_at, since }| {
+        self.doubtful.retain(|key, since| {
             let lane = recording.lane(Subject::Service(key.clone()));
-            let State::Endpoints { ready, leaving, is_misrouted: was_so } =
+            let State::Endpoints { ready, leaving, is_misrouted: was_so, is_silent } =
                 recording[lane].last().state
             else {
                 return false;
@@ -114,10 +115,10 @@ impl Services {
 
             let health = diagnose(cluster, &diagnosis::Subject::Object(key.clone())).health;
             let is_misrouted = health == Health::Unwell && ready > 0;
-            let state = State::Endpoints { ready, leaving, is_misrouted };
-            recording.push(
+            recording.set(
+                *since,
                 lane,
-                Span { from: *since, state, through: None, edited_at: Some(*edited_at) },
+                State::Endpoints { ready, leaving, is_misrouted, is_silent },
             );
             if is_misrouted && !was_so {
                 recording.say(*since, lane, Fact::Misrouted {});
@@ -127,9 +128,9 @@ impl Services {
         });
     }
 
-    pub(super) fn unreached(&self, cluster: &Cluster, pods: &Pods) -> SortedSet<ObjectKey> {
+    pub(super) fn backends(&self, cluster: &Cluster, pods: &Pods) -> SortedMap<ObjectKey, Backend> {
         let called = called_addresses(cluster);
-        let mut is_reached: SortedMap<ObjectKey, bool> = SortedMap::new();
+        let mut backends: SortedMap<ObjectKey, Backend> = SortedMap::new();
         for (key, slices) in &self.slices {
             let service = cluster.object(key);
             let address = service
@@ -138,12 +139,12 @@ impl Services {
             let is_called = address.is_some_and(|it| called.contains(it));
 
             for known in slices.values().flat_map(endpoints).filter_map(|it| pods.get(&it.pod?)) {
-                *is_reached.entry(workload_of(&known.pod)).or_default() |=
-                    is_called || called.contains(known.pod.ip());
+                let backend = backends.entry(workload_of(&known.pod)).or_default();
+                backend.is_reached |= is_called || called.contains(known.pod.ip());
+                backend.services.insert(key.clone());
             }
         }
-        is_reached.retain(|_, is_reached| !*is_reached);
-        is_reached.into_keys().collect()
+        backends
     }
 }
 
@@ -167,7 +168,7 @@ fn service_of(object: &Object) -> Option<ObjectKey> {
     Some(ObjectKey::new(Kind::Service, object.namespace(), name))
 }
 
-fn endpoints(slice: &Object) -> impl Iterator<Item = Endpoint> {
+pub(super) fn endpoints(slice: &Object) -> impl Iterator<Item = Endpoint> {
     let all = slice.get::<EndpointSlice>().into_iter().flat_map(|it| &it.endpoints).flatten();
     all.map(|endpoint| {
         let name = endpoint.target_ref.as_ref().and_then(|it| it.name.as_deref());

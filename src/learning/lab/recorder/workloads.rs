@@ -10,9 +10,7 @@ use podlab_scenario::failure::{is_of_application, workload_of};
 
 use super::pods::is_meant_to_last;
 use super::store::Write;
-use crate::recording::{
-    Fact, LaneId, Phase, PodState, Recording, Replicas, State, Subject, quotation,
-};
+use crate::recording::{Fact, Phase, PodState, Recording, Replicas, State, Subject, quotation};
 
 /// The kinds that keep Pods running.
 pub(crate) const LASTING_KINDS: [Kind; 5] = [
@@ -101,7 +99,7 @@ impl Workloads {
             if let Some(message) = condition(&value, "Failed")
                 && recording[lane].last().state != State::FailedJob
             {
-                recording.set(at, lane, State::FailedJob, None);
+                recording.set(at, lane, State::FailedJob);
                 recording.say(at, lane, Fact::JobFailed { message: quotation(message) });
             }
             return;
@@ -117,7 +115,7 @@ impl Workloads {
             recording.say(at, lane, Fact::Recreates {});
         }
         workload.update(template, &progress);
-        self.record(at, key, None, recording);
+        self.record(at, key, recording);
 
         // The Events that say the same are dropped once there have been too many.
         if let Some(message) = condition(&value, "ReplicaFailure")
@@ -134,9 +132,9 @@ impl Workloads {
         if let Some(workload) = self.all.get_mut(key).filter(|it| it.is_lasting) {
             workload.replicas = Replicas { wanted: 0, open_rollouts: 0, ..workload.replicas };
             workload.template = Arc::default();
-            self.record(at, key, None, recording);
+            self.record(at, key, recording);
         } else if let Some(lane) = recording.find(&Subject::Workload(key.clone())) {
-            recording.set(at, lane, State::Absent, None);
+            recording.set(at, lane, State::Absent);
         }
     }
 
@@ -155,7 +153,7 @@ impl Workloads {
         }
 
         let share = |state: Option<&PodState>, phase| {
-            u32::from(state.is_some_and(|it| it.phase == phase && it.is_ready))
+            u32::from(state.is_some_and(|it| it.phase == phase && it.is_ready && !it.is_cut_off))
         };
         let Replicas { ready, leaving, .. } = &mut workload.replicas;
         *ready = *ready + share(new, Phase::Ready) - share(old, Phase::Ready);
@@ -163,13 +161,7 @@ impl Workloads {
         key
     }
 
-    pub(super) fn record(
-        &mut self,
-        at: SimTime,
-        key: &ObjectKey,
-        through: Option<LaneId>,
-        recording: &mut Recording,
-    ) {
+    pub(super) fn record(&mut self, at: SimTime, key: &ObjectKey, recording: &mut Recording) {
         let Some(workload) = self.all.get_mut(key).filter(|it| it.is_lasting) else { return };
         workload.replicas.is_new &= workload.replicas.ready == 0;
         let (state, count) = (State::Replicas(workload.replicas), workload.replicas.wanted);
@@ -189,7 +181,7 @@ impl Workloads {
                 recording.say(at + SimDuration::from_micros(1), lane, Fact::AllReady { count });
             }
         }
-        recording.set(at, lane, state, through);
+        recording.set(at, lane, state);
     }
 
     /// To be called once the workloads have been listed, none of which is new.
@@ -198,7 +190,7 @@ impl Workloads {
             workload.replicas.is_new = false;
         }
         for key in Vec::from_iter(self.all.keys().cloned()) {
-            self.record(recording.from, &key, None, recording);
+            self.record(recording.from, &key, recording);
         }
     }
 

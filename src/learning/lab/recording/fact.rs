@@ -1,7 +1,6 @@
 //! What a line can say. The texts are in `assets/locales/lab/`.
 
 use podlab_explain::diagnosis::Texts;
-use podlab_scenario::failure::Symptom;
 
 use super::Name;
 
@@ -27,6 +26,8 @@ podlab_explain::messages! {
         "lab-were-off" => WereOff { nodes: Vec<String> },
         "lab-was-cut-off" => WasCutOff { node: Name },
         "lab-more-workloads" => MoreWorkloads { count: usize },
+        "lab-root-field" => RootField { object: String, path: String, value: String },
+        "lab-request-from-limit" => RequestFromLimit { object: String, path: String, value: String },
 
         "lab-power-off" => PowerOff {},
         "lab-power-on" => PowerOn {},
@@ -79,6 +80,7 @@ podlab_explain::messages! {
         "lab-crash-back-off" => CrashBackOff {},
         "lab-data-in-pod" => DataInPod { has_claim: bool, folder: String },
         "lab-marker-lost" => MarkerLost {},
+        "lab-data-left-on-node" => DataLeftOnNode { path: String, node: Name },
         "lab-marker-kept" => MarkerKept {},
         "lab-empty-dir-gone" => EmptyDirGone { volumes: Vec<String> },
 
@@ -102,6 +104,8 @@ podlab_explain::messages! {
 
         "lab-no-endpoints" => NoEndpoints { is_by_selector: bool },
         "lab-misrouted" => Misrouted {},
+        "lab-silent" => Silent {},
+        "lab-answers-again" => AnswersAgain {},
         "lab-fewer-endpoints" => FewerEndpoints { count: u32 },
         "lab-endpoints-back" => EndpointsBack {},
         "lab-not-provisioned" => NotProvisioned { message: String },
@@ -162,18 +166,6 @@ impl Fact {
         )
     }
 
-    pub(crate) fn shows(&self, symptom: Symptom) -> bool {
-        match symptom {
-            Symptom::Pending => matches!(self, Self::Unschedulable { .. }),
-            Symptom::Refused => matches!(self, Self::NotCreated { .. }),
-            Symptom::PullError => matches!(self, Self::PullFailed { .. } | Self::PullBackOff {}),
-            Symptom::Crash => matches!(self, Self::Crashed { .. }),
-            Symptom::OutOfMemory => matches!(self, Self::OutOfMemory { .. }),
-            Symptom::ProbeFailure => matches!(self, Self::ProbeFailed { .. }),
-            Symptom::Sigkill => matches!(self, Self::Killed { .. }),
-        }
-    }
-
     /// Whether a container was not stopped as its manifest means it to be.
     #[must_use]
     pub fn is_failed_stop(&self) -> bool {
@@ -193,6 +185,7 @@ impl Fact {
             Self::ServedAgain { .. }
                 | Self::FastAgain {}
                 | Self::EndpointsBack {}
+                | Self::AnswersAgain {}
                 | Self::ClaimHasRoom {}
         )
     }
@@ -231,6 +224,7 @@ impl Fact {
             | Self::BudgetBlocks { .. }
             | Self::DataInPod { .. }
             | Self::MarkerLost {}
+            | Self::Silent {}
             | Self::ClaimFull {}
             | Self::VolumeDeleted {}
             | Self::NoQuorum { .. }

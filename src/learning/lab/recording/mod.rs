@@ -35,10 +35,10 @@ pub struct Recording {
     pub clients: Vec<Client>,
     /// The timers of Kubernetes that run at `until`, each dated to its beginning.
     pub(crate) waits: Vec<Line>,
-    /// The workloads of which a Pod had called somebody when it failed, and may have depended on them.
-    pub(crate) callers: SortedSet<LaneId>,
-    /// Whether a Pod has a claim or is a database, so that a loss of data would be noticed.
-    pub(crate) has_data: bool,
+    /// The workloads whose data podlab watches, by a test record or by their manifests.
+    pub(crate) databases: SortedSet<ObjectKey>,
+    /// The workloads that mount a PVC.
+    pub(crate) claimants: SortedSet<ObjectKey>,
     pub secrets: Secrets,
 }
 
@@ -79,10 +79,6 @@ pub struct Lane {
 pub struct Span {
     pub from: SimTime,
     pub state: State,
-    /// What the change has come from, such as the node of a Pod or the Pod that a Service has lost.
-    pub(crate) through: Option<LaneId>,
-    /// When the edit was made, if that has taken effect only now.
-    pub(crate) edited_at: Option<SimTime>,
 }
 
 /// The part of a span that lies within a period.
@@ -130,8 +126,6 @@ pub struct Client {
     /// Its own counters, from zero at the beginning. A request counts when it ends.
     pub(crate) counts: Vec<Count>,
     /// In the order of time.
-    pub(crate) timeouts: Vec<Timeouts>,
-    /// In the order of time.
     pub(crate) durations: Vec<Durations>,
 }
 
@@ -140,14 +134,6 @@ pub struct Client {
 pub(crate) struct Durations {
     pub(crate) at: SimTime,
     pub(crate) millis: u64,
-    pub(crate) count: u64,
-}
-
-/// The losses of one [`Count`] that were sent to this Pod, and got no answer.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Timeouts {
-    pub(crate) at: SimTime,
-    pub(crate) pod: LaneId,
     pub(crate) count: u64,
 }
 
@@ -176,6 +162,11 @@ impl Recording {
 
     pub fn lanes(&self) -> impl Iterator<Item = (LaneId, &Lane)> {
         self.lanes.iter().enumerate().map(|(index, lane)| (LaneId(index), lane))
+    }
+
+    /// The latest lanes first.
+    pub(crate) fn newest_lanes(&self) -> impl Iterator<Item = &Lane> {
+        self.lanes.iter().rev()
     }
 
     #[must_use]
@@ -219,21 +210,17 @@ impl Recording {
         }
 
         let id = LaneId(self.lanes.len());
-        let spans = vec![Span { from: self.from, state: first, through: None, edited_at: None }];
+        let spans = vec![Span { from: self.from, state: first }];
         self.ids.insert(subject.clone(), id);
         self.lanes.push(Lane { subject, group: group.unwrap_or(id), spans });
         id
     }
 
     /// Begins a span, unless the lane is in that state already.
-    pub(crate) fn set(&mut self, at: SimTime, lane: LaneId, state: State, through: Option<LaneId>) {
-        self.push(lane, Span { from: at, state, through, edited_at: None });
-    }
-
-    pub(crate) fn push(&mut self, lane: LaneId, span: Span) {
+    pub(crate) fn set(&mut self, at: SimTime, lane: LaneId, state: State) {
         let lane = &mut self.lanes[lane.0];
-        if lane.last().state != span.state {
-            lane.spans.push(Span { from: span.from.max(lane.last().from), ..span });
+        if lane.last().state != state {
+            lane.spans.push(Span { from: at.max(lane.last().from), state });
         }
     }
 
@@ -275,22 +262,17 @@ impl Subject {
             }
         }
     }
-
-    /// Orders the changes of one instant.
-    pub(crate) fn rank(&self) -> u8 {
-        match self {
-            Self::Timeline | Self::Node(_) => 0,
-            Self::Leader(_) | Self::Api | Self::Pod(_) => 1,
-            Self::Workload(_) | Self::Claim(_) | Self::Quota(_) | Self::Service(_) => 2,
-            Self::Client(_) | Self::Latency(_) => 3,
-        }
-    }
 }
 
 impl Lane {
     #[must_use]
     pub fn last(&self) -> &Span {
         self.spans.last().expect("a lane begins with a span")
+    }
+
+    /// When its object was created, if that was during the recording.
+    pub(crate) fn created_at(&self) -> Option<SimTime> {
+        Some(self.spans.get(1).filter(|_| self.spans[0].state == State::Absent)?.from)
     }
 
     /// The state just before this instant.
@@ -353,12 +335,23 @@ impl Client {
 
     #[must_use]
     pub fn requests_in(&self, period: Period) -> Requests {
-        let before = |at| {
-            let earlier = &self.counts[..self.counts.partition_point(|count| count.at < at)];
-            earlier.last().map_or_else(Requests::default, |count| count.requests)
-        };
-        let (first, last) = (before(period.from), before(period.to.max(period.from)));
+        let [first, last] =
+            [period.from, period.to.max(period.from)].map(|at| self.requests_before(at));
         Requests { sent: last.sent - first.sent, lost: last.lost - first.lost }
+    }
+
+    pub(crate) fn requests_before(&self, at: SimTime) -> Requests {
+        let earlier = &self.counts[..self.counts.partition_point(|count| count.at < at)];
+        earlier.last().map_or_else(Requests::default, |count| count.requests)
+    }
+
+    /// Between two counts, the losses are taken to be evenly spread.
+    pub(crate) fn lost_among_first(&self, sent: u64) -> u64 {
+        let (earlier, later) =
+            self.counts.split_at(self.counts.partition_point(|count| count.requests.sent <= sent));
+        let last = earlier.last().map_or_else(Requests::default, |count| count.requests);
+        let Some(Count { requests: next, .. }) = later.first() else { return last.lost };
+        last.lost + (next.lost - last.lost) * (sent - last.sent) / (next.sent - last.sent)
     }
 }
 

@@ -23,11 +23,13 @@ pub enum State {
         is_slow: bool,
     },
     /// kube-proxy falls back on the Pods that are `leaving` while none is ready. `is_misrouted` says
-    /// that *why* finds fault with the Service although it has endpoints.
+    /// that *why* finds fault with the Service although it has endpoints, and `is_silent` that none
+    /// of them accepts connections on a port that used to answer.
     Endpoints {
         ready: u32,
         leaving: u32,
         is_misrouted: bool,
+        is_silent: bool,
     },
     Replicas(Replicas),
     FailedJob,
@@ -64,7 +66,7 @@ pub enum Loss {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Replicas {
     pub wanted: u32,
-    /// A Pod on a node without power is ready in the API for a while, but does not count.
+    /// A Pod on a node that is off or cut off is ready in the API for a while, but does not count.
     pub ready: u32,
     /// Those that are being deleted, and are still ready.
     pub leaving: u32,
@@ -82,6 +84,7 @@ pub struct PodState {
     /// What the API says, even of a Pod without power.
     pub is_ready: bool,
     pub is_deleted: bool,
+    pub is_cut_off: bool,
     pub restarts: i32,
     pub node: Option<Name>,
 }
@@ -112,7 +115,7 @@ pub enum Machine {
 }
 
 /// One way in which a lane is not as it should be.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ailment {
     Losing,
     Slow,
@@ -152,11 +155,6 @@ impl Ailment {
     pub(crate) fn delays_recovery(self) -> bool {
         !matches!(self, Self::MachineOut | Self::NoReadyPod | Self::Starting)
     }
-
-    /// Whether something is out of service, so that others may suffer from it.
-    pub(crate) fn spreads(self) -> bool {
-        !matches!(self, Self::FewReplicas | Self::RollingOut | Self::Stuck | Self::Starting)
-    }
 }
 
 impl State {
@@ -165,8 +163,8 @@ impl State {
     pub fn degree_of(&self, ailment: Ailment) -> u32 {
         match (ailment, self) {
             (Ailment::Losing, Self::Losing { is_total, .. }) => 1 + u32::from(*is_total),
-            (Ailment::Unreachable, Self::Endpoints { ready, leaving, is_misrouted }) => {
-                (ready + leaving == 0 || *is_misrouted).into()
+            (Ailment::Unreachable, Self::Endpoints { ready, leaving, is_misrouted, is_silent }) => {
+                (ready + leaving == 0 || *is_misrouted || *is_silent).into()
             }
             (Ailment::NoReadyPod, Self::Replicas(it)) => (it.ready == 0 && !it.is_new).into(),
             (Ailment::FewReplicas, Self::Replicas(it)) => it.wanted.saturating_sub(it.ready),

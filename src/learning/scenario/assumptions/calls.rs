@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::net::SocketAddr;
 
-use podlab_cluster::Cluster;
 use podlab_cluster::trace::{PathEnd, Source};
+use podlab_cluster::{Cluster, stand_ins};
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_machine::runtime::stand_in::{Callee, Conduct, server_for};
 use podlab_model::core::Service;
@@ -211,4 +211,57 @@ impl Graph<'_> {
             },
         )
     }
+}
+
+/// A call that a stand-in still makes, although its setting names another address by now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutdatedCall {
+    pub workload: ObjectKey,
+    pub setting: String,
+    /// Whether the new address is a Service too, so that the real program would get an answer.
+    pub leads_to_service: bool,
+}
+
+#[must_use]
+pub fn outdated_call(cluster: &Cluster) -> Option<OutdatedCall> {
+    let conducts = stand_ins::assumed(cluster)?;
+    if conducts.iter().all(|conduct| conduct.calls.is_empty()) {
+        return None;
+    }
+
+    let members = super::members(cluster);
+    let graph = Graph { cluster, members: &members, fronts: SortedSet::new(), edges: Vec::new() };
+    members.iter().enumerate().find_map(|(index, member)| {
+        let key = &member.key;
+        let conduct = conducts
+            .iter()
+            .find(|own| own.workload == key.name && own.namespace == key.namespace)?;
+        let newest = member.pods.iter().max_by_key(|pod| pod.metadata.created_at())?;
+        let containers = newest.spec.containers.iter();
+        let settings = Vec::from_iter(
+            containers.flat_map(|container| settings::of(cluster, newest, container)),
+        );
+
+        conduct.calls.iter().find_map(|callee| {
+            let name = callee.setting.as_deref()?;
+            let own = settings.iter().filter(|setting| setting.name == name);
+            let mentions =
+                Vec::from_iter(own.flat_map(|setting| mentions::of(name, &setting.value)));
+            let is_unchanged = |mention: &Mention<'_>| {
+                *mention.host == *callee.host && mention.port.is_none_or(|port| port == callee.port)
+            };
+            let is_answered = |mention: &Mention<'_>| {
+                graph
+                    .call(index, *mention)
+                    .is_some_and(|call| graph.is_answered(index, &call.callee))
+            };
+
+            let is_outdated = !mentions.is_empty() && !mentions.iter().any(is_unchanged);
+            is_outdated.then(|| OutdatedCall {
+                workload: key.clone(),
+                setting: name.to_owned(),
+                leads_to_service: mentions.iter().any(is_answered),
+            })
+        })
+    })
 }

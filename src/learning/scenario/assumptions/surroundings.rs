@@ -1,6 +1,6 @@
 //! Sets up the parts of the cluster that are podlab's choice, so that they do not decide a result.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
@@ -15,6 +15,8 @@ use crate::setup_command::kubectl;
 const START_TIME: SimDuration = SimDuration::from_secs(30);
 /// A quota that podlab adds has room for so many more Pods.
 const QUOTA_ROOM: usize = 2;
+/// The addresses that LoadBalancers get. Source: RFC 5737, a block for documentation.
+const BALANCER_ADDRESSES: &str = "192.0.2.100-192.0.2.250";
 /// If any node has this label, CoreDNS runs only on such nodes. A label is part of `spec.cluster`, so
 /// it also applies to the scenarios that are saved from the lab.
 const DNS_NODE_LABEL: &str = "podlab.dev/coredns";
@@ -62,6 +64,17 @@ pub(super) fn spread_add_ons(cluster: &mut Cluster) -> Result<(), String> {
         cluster.run_until(cluster.now() + START_TIME);
     }
     Ok(())
+}
+
+/// The objects with which MetalLB gives an address to each Service of type LoadBalancer.
+#[must_use]
+pub fn address_pool() -> [Value; 2] {
+    let metadata = json!({"name": "podlab", "namespace": "metallb-system"});
+    let version = "metallb.io/v1beta1";
+    [
+        json!({"apiVersion": version, "kind": "IPAddressPool", "metadata": metadata, "spec": {"addresses": [BALANCER_ADDRESSES]}}),
+        json!({"apiVersion": version, "kind": "L2Advertisement", "metadata": metadata}),
+    ]
 }
 
 /// Adds a quota, zones or racks for a failure that needs them, and returns the commands for that.

@@ -48,8 +48,9 @@ enum Reception {
     Useless,
 }
 
-/// Sends visitors to the first Services that are entrances, or that no stand-in calls.
-pub fn send_to_application(cluster: &mut Cluster, path: Option<&str>) {
+/// Sends visitors to the first Services that are entrances, or that no stand-in calls. In a larger
+/// application, they also come to the Services that lead to the `targets` of its failures.
+pub fn send_to_application(cluster: &mut Cluster, targets: &[&str], path: Option<&str>) {
     let (mut services, entrances) = (own_services(cluster), entrances(cluster));
     let callees = stand_ins::assumed(cluster)
         .into_iter()
@@ -61,11 +62,22 @@ pub fn send_to_application(cluster: &mut Cluster, path: Option<&str>) {
     services.retain(|it| entrances.contains(it) || !called.contains(it));
     services.stable_sort_by_key(|it| !entrances.contains(it));
     send_to(cluster, &services, path);
+    if cluster.loads().len() < SERVICES_MAX {
+        return;
+    }
+
+    // A target that does not exist yet needs no visitors, and its entry reports a wrong name.
+    let surveys = targets.iter().filter_map(|target| Survey::named(cluster, Some(target)).ok());
+    let hit = surveys.filter_map(|survey| survey.first_with_service()?.service_key());
+    let mut fronts = SortedSet::from_iter(hit.map(|service| front_of(cluster, &service)));
+    for visited in cluster.loads().iter().filter_map(|load| service_of(cluster, &load.spec)) {
+        fronts.remove(&visited);
+    }
+    send_to(cluster, &Vec::from_iter(fronts), path);
 }
 
 /// The Service at which a request has to begin, if the stand-ins' calls are to take it to this one.
-#[must_use]
-pub fn front_of(cluster: &Cluster, service: &ObjectKey) -> ObjectKey {
+fn front_of(cluster: &Cluster, service: &ObjectKey) -> ObjectKey {
     let mut conducts = stand_ins::assumed(cluster).into_iter().flatten();
     let caller = conducts.find(|conduct| {
         conduct

@@ -48,7 +48,10 @@ pub(crate) fn is_server(container: &Container) -> bool {
 
     // The same images also serve as clients, such as `redis-cli` and `pg_dump`.
     let program = command_line(container).next().filter(|it| !it.starts_with('-'));
+    let servers = [format!("{name}-server"), format!("{name}d")];
+    let mut words = command_line(container).flat_map(|part| part.split([' ', '\n', ';', '&']));
     container.ports.is_some()
+        || words.any(|word| servers.iter().any(|server| server == word))
         || program.map(|it| path::base_name(it)).is_none_or(|program| {
             program.ends_with("server")
                 || program.strip_suffix('d') == Some(name)
@@ -121,4 +124,25 @@ fn data_folder(image: &ImageSpec, settings: &[Setting]) -> Option<String> {
             None => image.env.get("PGDATA").unwrap_or(volume),
         };
     Some(path::absolute(&image.working_dir, folder))
+}
+
+/// The folder on its node in which a database keeps its data, if that is a `hostPath` volume and
+/// nothing ties the Pod to the node.
+#[must_use]
+pub fn host_data_folder(pod: &Pod) -> Option<&str> {
+    let affinity = pod.spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
+    let is_tied = pod.spec.node_selector.is_some()
+        || affinity.is_some_and(|rules| {
+            rules.required_during_scheduling_ignored_during_execution.is_some()
+        });
+    if is_tied {
+        return None;
+    }
+
+    let servers = pod.spec.containers.iter().filter(|container| is_server(container));
+    let mut mounts = servers.flat_map(|server| server.volume_mounts.iter().flatten());
+    mounts.find_map(|mount| {
+        let volume = pod.spec.volumes.iter().flatten().find(|volume| volume.name == mount.name)?;
+        Some(volume.host_path.as_ref().filter(|_| mount.read_only != Some(true))?.path.as_str())
+    })
 }

@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 use podlab_cluster::Cluster;
 use podlab_engine::{Sort, SortedMap};
 use podlab_kubectl::words::quoted;
-use podlab_model::patch::go_print;
+use podlab_model::patch::{apply_merge, go_print};
 use podlab_model::{Kind, Meta, ObjectKey, yaml};
 
 use super::need::Need;
-use super::repeat::{Repeat, SIZES};
+use super::repeat::{Repeat, SIZES, remove_shared_fields};
 use super::site::Site;
 use super::spec::{Change, Edit, Failure, Protection, Target};
 use super::survey::{Survey, find_object};
@@ -138,7 +138,29 @@ impl Plan {
             *names = Vec::from_iter(names.split(' ').take(cluster.control_plane_nodes().len()))
                 .join(" ");
         }
+        for patch in &repeat.patches {
+            let changes = plan.failure.prepare.iter().map(|change| plan.keeping(patch, change));
+            plan.failure.prepare = changes.collect();
+        }
         Ok(Self { repeat: Some(repeat.clone()), ..plan })
+    }
+
+    /// A change of the preparation that does not overwrite what a variant's patch has set.
+    fn keeping(&self, patch: &Value, change: &Change) -> Change {
+        let Change::Edit(edit) = change else { return change.clone() };
+        let mut own = self.patch(edit);
+        if own["kind"] != patch["kind"] || own["metadata"]["name"] != patch["metadata"]["name"] {
+            return change.clone();
+        }
+
+        let rest: fn(Value) -> Edit = match edit {
+            Edit::Apply(_) => return Change::Edit(Edit::Apply(apply_merge(&own, patch))),
+            Edit::Service(_) => Edit::Service,
+            Edit::Quota(_) => Edit::Quota,
+            Edit::Spec(_) | Edit::Pod(_) | Edit::Container(_) | Edit::Toleration(_) => Edit::Spec,
+        };
+        remove_shared_fields(&mut own["spec"], &patch["spec"]);
+        Change::Edit(rest(own["spec"].take()))
     }
 
     /// The plan for an entry of a timeline. A share of the Pods is rounded up.
@@ -178,7 +200,7 @@ impl Plan {
     pub fn to_repeat(&self) -> Repeat {
         let sizes = SIZES.into_iter().filter_map(|it| Some((it, self.values.get(&it)?.clone())));
         let changes = self.repeat.iter().flat_map(|it| it.changes.clone());
-        Repeat { sizes: sizes.collect(), changes: changes.collect() }
+        Repeat { sizes: sizes.collect(), changes: changes.collect(), patches: Vec::new() }
     }
 
     /// The same plan, whose `${rollback}` begins with another command than `kubectl rollout undo`.

@@ -24,6 +24,9 @@ pub struct Repeat {
     pub(super) sizes: Vec<(Variable, Value)>,
     /// Commands that follow the failure's `prepare`, which would otherwise overwrite what they set.
     pub changes: Vec<String>,
+    /// The patches of a variant. The failure's `prepare` leaves their fields as they are.
+    #[serde(skip)]
+    pub(crate) patches: Vec<Value>,
 }
 
 impl Repeat {
@@ -56,5 +59,25 @@ impl Repeat {
             fields.retain(|_, it| !it.is_null() && it.as_array().is_none_or(|it| !it.is_empty()));
         }
         fields
+    }
+}
+
+/// Removes the fields from one patch that another sets too. List items are matched by name.
+pub(super) fn remove_shared_fields(patch: &mut Value, other: &Value) {
+    match (patch, other) {
+        (Value::Object(fields), Value::Object(others)) => fields.retain(|name, value| {
+            let Some(other) = others.get(name).filter(|_| name != "name") else { return true };
+            let has_parts = |value: &Value| value.is_object() || value[0]["name"].is_string();
+            remove_shared_fields(value, other);
+            has_parts(value) && has_parts(other)
+        }),
+        (Value::Array(items), Value::Array(others)) => {
+            for item in items.iter_mut().filter(|item| item["name"].is_string()) {
+                if let Some(other) = others.iter().find(|other| other["name"] == item["name"]) {
+                    remove_shared_fields(item, other);
+                }
+            }
+        }
+        _ => {}
     }
 }

@@ -3,12 +3,14 @@
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_cluster::workstation::{AS_ADMINISTRATOR, ScriptInput};
 use podlab_cluster::{Cluster, Input};
-use podlab_model::Kind;
+use podlab_model::core::Node;
+use podlab_model::node::NodeExt;
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use super::plan::Plan;
 use super::repeat::Repeat;
-use super::spec::{Change, Edit};
+use super::spec::{Change, Edit, Target};
 
 /// The names under which the scripts run. Stored attempts have them, so they must never change.
 const BREAK: &str = "podlab-break";
@@ -228,6 +230,25 @@ impl Script {
         Self::to_protect(plan, &all)
     }
 
+    /// A rollout may have moved the workload away from the node that the failure hits, and another node
+    /// has other neighbours. This moves one Pod back. `None` if that is not necessary.
+    #[must_use]
+    pub fn to_return_to_node(plan: &Plan, cluster: &Cluster) -> Option<Self> {
+        let node = plan.site.node().ok().filter(|_| plan.failure.target == Target::Node)?;
+        let moved = plan.site.again(cluster).filter(|site| site.node() != Ok(node))?;
+
+        let mut others = cluster.all::<Node>();
+        others.retain(|other| other.metadata.name() != node && !other.is_unschedulable());
+        let others = Vec::from_iter(others.iter().map(|other| other.metadata.name())).join(" ");
+        let commands = [
+            format!("kubectl cordon {others}"),
+            format!("kubectl delete pod {}", moved.pod().ok()?.metadata.name()),
+            "sleep 3".to_owned(),
+            format!("kubectl uncordon {others}"),
+        ];
+        Some(Self::to_protect(plan, &commands.map(Change::Command)))
+    }
+
     /// Makes changes that may or may not repair the failure.
     #[must_use]
     pub fn to_cure(plan: &Plan, changes: &[Change]) -> Self {
@@ -251,7 +272,7 @@ impl Script {
 
     /// The number of the script for an entry of the timeline; its repair has the next one. Several
     /// entries may start at one instant, so they cannot ask the cluster which number is free.
-    pub(super) fn number_in_timeline(entry: usize) -> u64 {
+    pub(crate) fn number_in_timeline(entry: usize) -> u64 {
         Starter::Scenario.numbers().end - 2 * (entry as u64 + 1)
     }
 

@@ -31,7 +31,7 @@ pub struct Failure {
     pub prefer: Option<String>,
     /// What is done, as the first sentence of the account.
     pub say: Text,
-    /// What it is meant to bring about. If that does not appear, the account says so.
+    /// Its direct effect. If that does not appear, the report warns that the failure had no effect.
     #[serde(default)]
     pub symptom: Option<Symptom>,
     /// What the cluster has to have, besides that which the variables stand for.
@@ -94,18 +94,18 @@ pub enum Target {
     Cluster,
 }
 
-/// What a failure is meant to do to a Pod.
+/// The direct effect of a failure, which shows that it has happened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "FailureSymptom")]
 pub enum Symptom {
-    /// The scheduler finds no node for it.
+    /// The scheduler finds no node for a Pod.
     Pending,
-    /// The API server refuses it.
+    /// The API server refuses a Pod.
     Refused,
-    /// Its image cannot be pulled.
+    /// An image cannot be pulled.
     PullError,
-    /// A container exits by itself.
+    /// A container exits or is killed, although its Pod stays.
     Crash,
     /// The kernel kills a container for its use of memory.
     OutOfMemory,
@@ -113,6 +113,34 @@ pub enum Symptom {
     ProbeFailure,
     /// A container gets SIGKILL after its grace period.
     Sigkill,
+    /// The kubelet stops a container.
+    Stop,
+    /// A Pod fails its readiness probe.
+    NotReady,
+    /// The kubelet cannot create a container.
+    StartError,
+    /// A workload starts a rollout.
+    Rollout,
+    /// A Pod is evicted, or a disruption budget blocks its eviction.
+    Eviction,
+    /// A workload or a Service stops answering.
+    Outage,
+    /// Requests become slow or fail. If the failure needs a rollout, that counts as its setup.
+    Slow,
+    /// An autoscaler gets no metrics.
+    NoMetrics,
+    /// A volume runs out of space.
+    VolumeFull,
+    /// A volume is deleted or released.
+    VolumeRemoved,
+    /// A machine is off, cut off, not ready or under pressure.
+    NodeOut,
+    /// A control plane component has no leader.
+    NoLeader,
+    /// The API server rejects writes.
+    NoWrites,
+    /// Its commands succeed. This is for a failure whose other effects depend on the cluster.
+    Injected,
 }
 
 impl Symptom {

@@ -55,15 +55,24 @@ impl TimedFailure {
     ) -> Result<(Self, Input), PlanError> {
         let failure = find(scenario, &wanted.failure)?;
         let plan = Arc::new(Plan::of_break(failure, cluster, wanted)?);
+        Ok(Self::of_plan(&plan, wanted.lasts, entry, cluster))
+    }
 
-        let repair = match wanted.lasts {
+    /// Like [`Self::begin`], for a failure that is already planned.
+    pub(crate) fn of_plan(
+        plan: &Arc<Plan>,
+        lasts: Option<SimDuration>,
+        entry: usize,
+        cluster: &Cluster,
+    ) -> (Self, Input) {
+        let repair = match lasts {
             None => Repair::Never,
-            Some(span) if failure.prepare.is_empty() => Repair::DueAt(cluster.now() + span),
+            Some(span) if plan.failure.prepare.is_empty() => Repair::DueAt(cluster.now() + span),
             Some(span) => Repair::After(span),
         };
         let script = Script::number_in_timeline(entry);
-        let input = Script::to_break(&plan).with_number(script);
-        Ok((Self { plan, script, repair }, input))
+        let input = Script::to_break(plan).with_number(script);
+        (Self { plan: Arc::clone(plan), script, repair }, input)
     }
 
     /// The input that repairs it, once that is due.

@@ -1,6 +1,7 @@
 //! The `check` of a timeline: an expression that is evaluated once.
 
 use podlab_cluster::Cluster;
+use podlab_model::{Kind, ObjectKey};
 
 use super::breakdown::{Breakdown, PartValue, conditions, last_call};
 use super::expression::Expression;
@@ -12,6 +13,8 @@ pub struct Checked {
     pub holds: bool,
     /// Whether it asks something of all elements of a list that is empty, as after a typo in a label.
     pub is_vacuous: bool,
+    /// A namespace that it names, and that does not exist.
+    pub unknown_namespace: Option<String>,
     /// Its parts, each as `SOURCE: VALUE`.
     pub values: Vec<String>,
 }
@@ -57,5 +60,26 @@ pub fn evaluate(
         }
         format!("`{}`: {}", hide(part.source), part.value)
     });
-    Ok(Checked { holds, is_vacuous, values: values.collect() })
+    let unknown_namespace = namespaces_in(source)
+        .find(|name| cluster.object(&ObjectKey::new(Kind::Namespace, "", *name)).is_none())
+        .map(hide);
+    Ok(Checked { holds, is_vacuous, unknown_namespace, values: values.collect() })
+}
+
+/// The namespaces that the expression passes as literals to functions that read objects.
+fn namespaces_in(source: &str) -> impl Iterator<Item = &str> {
+    source.match_indices('(').filter_map(|(place, _)| {
+        let function = source[..place].rsplit(|letter: char| !letter.is_alphanumeric()).next()?;
+        let mut literals =
+            source[place + 1..].split(')').next()?.split(',').map(|argument| {
+                argument.trim().strip_prefix(['\'', '"'])?.strip_suffix(['\'', '"'])
+            });
+
+        let kind = match function {
+            "get" | "list" | "exists" => Kind::from_word(literals.next()??)?,
+            "exits" => Kind::Pod,
+            plural => Kind::from_word(plural)?,
+        };
+        literals.next()?.filter(|name| kind.is_namespaced() && !name.is_empty())
+    })
 }

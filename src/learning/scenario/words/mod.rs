@@ -106,7 +106,7 @@ pub fn has_called_fault(lesson: &Lesson, at: SimTime) -> bool {
     lesson.words.learners_faults.binary_search(&at).is_ok()
 }
 
-fn is_of_scenario(call: &WordCall) -> bool {
+pub(crate) fn is_of_scenario(call: &WordCall) -> bool {
     call.script.is_some_and(|number| number >= SCRIPTED_INVOCATIONS)
 }
 

@@ -1,6 +1,7 @@
 //! Draws an experiment: an application, and a timeline that fits it.
 
 use podlab_engine::Seed;
+use podlab_scenario::failure;
 use serde_json::{Value, json};
 
 use super::application::{self, Dice, LATE_CRASH, job, pod, too_big, workload};
@@ -23,6 +24,30 @@ pub(super) struct Entry {
     /// The fields of the `break` whose commands this entry runs.
     pub(super) stands_for: Option<Value>,
 }
+
+/// What a case has besides a timeline of well-known failures.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extra {
+    /// Its first two entries begin at the same instant.
+    Simultaneous,
+    /// Its first entry is any built-in failure.
+    AnyFailure,
+    Variant,
+}
+
+impl Extra {
+    /// These seeds have no [`Twin`].
+    pub(super) fn of(seed: u64) -> Option<Self> {
+        match seed % 20 {
+            1 | 6 | 12 => Some(Self::Simultaneous),
+            2 | 8 | 10 | 16 | 18 => Some(Self::AnyFailure),
+            5 | 17 => Some(Self::Variant),
+            _ => None,
+        }
+    }
+}
+
+pub(super) const REPLICAS_IN_VARIANT: u64 = 4;
 
 impl Entry {
     /// Infinite without `for`.
@@ -64,7 +89,29 @@ impl Case {
             });
             case.containers_of_web().push(helper);
         }
+        case.add_extra(dice);
         case
+    }
+
+    fn add_extra(&mut self, dice: &mut Dice) {
+        match Extra::of(self.seed) {
+            Some(Extra::Simultaneous) => {
+                let fields = self.failure(dice);
+                self.entries.insert(0, Entry { fields, ..self.entries[0].clone() });
+            }
+            Some(Extra::AnyFailure) => {
+                let names = Vec::from_iter(failure::built_in().iter().map(|it| it.name.as_str()));
+                let expect = expectation(dice, &Value::Null);
+                self.entries[0].fields = json!({"break": dice.pick(&names), "expect": expect});
+            }
+            Some(Extra::Variant) => {
+                let spec = json!({"replicas": REPLICAS_IN_VARIANT});
+                let patch =
+                    json!({"kind": "Deployment", "metadata": {"name": "web"}, "spec": spec});
+                self.spec["variants"] = json!([{"name": "more", "patches": [patch]}]);
+            }
+            None => {}
+        }
     }
 
     pub(super) fn containers_of_web(&mut self) -> &mut Vec<Value> {
@@ -103,7 +150,8 @@ impl Case {
     /// Whether an entry strikes a machine, and so may reach workloads that it does not name.
     pub(super) fn has_wide_failure(&self) -> bool {
         let mut all = self.entries.iter().map(|it| it.fields.to_string());
-        all.any(|it| it.contains("node-") || it.contains("master-"))
+        Extra::of(self.seed) == Some(Extra::AnyFailure)
+            || all.any(|it| it.contains("node-") || it.contains("master-"))
     }
 
     fn one_of(&self, dice: &mut Dice, names: &[&'static str]) -> &'static str {

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 use serde_json::Value;
 
 use super::application::{INVALID, LATE_CRASH};
-use super::case::{Entry, seconds};
+use super::case::{Entry, Extra, REPLICAS_IN_VARIANT, seconds};
 use super::harms::{ORDINARY_WAIT, failed_writes, has_lost_data};
 use super::testimony::{
     Period, SLACK, Testimony, has_no_pod, is_machine_well, is_unwell, lacks_pods,
@@ -18,9 +18,11 @@ use super::{Trial, list, number, require, sentences, text};
 
 pub(super) fn check(trial: &Trial) {
     let (seen, failures) = (&trial.seen, list(&trial.report["failures"]));
-    for entry in &trial.case.entries {
+    for (index, entry) in trial.case.entries.iter().enumerate() {
         let (at, own) = (entry.at, own_period(trial, entry));
-        let Some(failure) = failures.iter().find(|it| number(&it["atSeconds"]) == at) else {
+        let rank = trial.case.entries[..index].iter().filter(|it| it.at == at).count();
+        let Some(failure) = failures.iter().filter(|it| number(&it["atSeconds"]) == at).nth(rank)
+        else {
             let is_due = ["break", "fault", "expect"].iter().any(|it| !entry.fields[it].is_null());
             require!(
                 trial,
@@ -29,18 +31,23 @@ pub(super) fn check(trial: &Trial) {
             );
             continue;
         };
-        check_expectations(trial, entry, failure);
+        check_expectations(trial, entry, failure, own);
         if !failure["error"].is_null() {
             require!(
                 trial,
-                at > trial.case.entries[0].at || entry.fields["break"].is_null(),
+                index > 0
+                    || entry.fields["break"].is_null()
+                    || entry.fields["target"].is_null()
+                        && text(&failure["error"]).contains("needs"),
                 "the first entry could not happen: {}",
                 failure["error"]
             );
             continue;
         }
 
-        for (cost, range) in bounds(trial, entry, own) {
+        let apart =
+            number(&failure["requestsLostInSetup"]) + number(&failure["requestsLostInRepair"]);
+        for (cost, range) in bounds(trial, entry, own, apart) {
             let told = &failure[cost];
             require!(
                 trial,
@@ -54,6 +61,7 @@ pub(super) fn check(trial: &Trial) {
     }
 
     check_share_of_first(trial);
+    check_variant(trial);
     if trial.accounts().any(|it| it["dataLost"] == true) {
         require!(
             trial,
@@ -78,8 +86,9 @@ pub(super) fn check(trial: &Trial) {
 fn check_share_of_first(trial: &Trial) {
     let Trial { case, seen, .. } = trial;
     let (first, others) = case.entries.split_at(1);
-    let account = trial.accounts().find(|it| number(&it["atSeconds"]) == first[0].at);
-    let told = account.map_or(0.0, |it| number(&it["requestsLost"]));
+    let account =
+        list(&trial.report["failures"]).iter().find(|it| number(&it["atSeconds"]) == first[0].at);
+    let told = account.and_then(|it| it["requestsLost"].as_f64()).unwrap_or(0.0);
 
     // With another timeline, chance sends the requests to other Pods.
     let most = 2.0 * told + 10.0;
@@ -92,6 +101,24 @@ fn check_share_of_first(trial: &Trial) {
         trial,
         alone <= most || lost - lost_with(case, others, seen.end) <= most,
         "the first entry has requestsLost {told} of {lost}, though it loses {alone} alone"
+    );
+}
+
+/// The first run of a variant is the file with that change written into its manifest.
+fn check_variant(trial: &Trial) {
+    if Extra::of(trial.case.seed) != Some(Extra::Variant) || trial.exit_code == 2 {
+        return;
+    }
+    let mut edited = trial.case.clone();
+    edited.spec["manifests"][0]["spec"]["replicas"] = REPLICAS_IN_VARIANT.into();
+    let lost = lost_with(&edited, &edited.entries, trial.seen.end);
+
+    let run = &trial.report["variants"][1]["runs"][0];
+    let told = run["total"]["requestsLost"].as_f64().unwrap_or(f64::NAN);
+    require!(
+        trial,
+        (told - lost).abs() <= 10.0 + lost / 10.0,
+        "the variant loses {told} requests, and the edited file {lost}"
     );
 }
 
@@ -123,7 +150,8 @@ fn own_period(trial: &Trial, entry: &Entry) -> Option<Period> {
             || earlier.at + ORDINARY_WAIT > entry.at
     };
     let entries = &trial.case.entries;
-    if entries.iter().filter(|it| it.at < entry.at).any(may_strike_later)
+    if entries.iter().filter(|it| it.at == entry.at).count() > 1
+        || entries.iter().filter(|it| it.at < entry.at).any(may_strike_later)
         || !is_calm(&trial.seen, Period { from: entry.at - 5.0, to: entry.at - 0.1 })
     {
         return None;
@@ -132,10 +160,12 @@ fn own_period(trial: &Trial, entry: &Entry) -> Option<Period> {
     Some(Period { from: entry.at, to: next.map_or(trial.seen.end, |it| it.at - 0.1) })
 }
 
+/// `apart` are the requests that its setup and repair have lost.
 fn bounds(
     trial: &Trial,
     entry: &Entry,
     own: Option<Period>,
+    apart: f64,
 ) -> [(&'static str, RangeInclusive<f64>); 3] {
     let seen = &trial.seen;
     let rest = seen.since(entry.at);
@@ -158,7 +188,7 @@ fn bounds(
         })
         .fold(0.0, f64::max);
     [
-        ("requestsLost", lost_by_entries(seen, own)..=most_lost),
+        ("requestsLost", lost_by_entries(seen, own) - apart..=most_lost),
         ("secondsWithoutPod", least - SLACK..=most + SLACK),
         (
             "secondsWithoutChanges",
@@ -272,7 +302,7 @@ fn check_exits(trial: &Trial, entry: &Entry, failure: &Value, own: Option<Period
 }
 
 /// The costs are checked against the witness, so a verdict has to follow from its cost.
-fn check_expectations(trial: &Trial, entry: &Entry, failure: &Value) {
+fn check_expectations(trial: &Trial, entry: &Entry, failure: &Value, own: Option<Period>) {
     for (cost, expected) in entry.fields["expect"].as_object().into_iter().flatten() {
         let Some(verdict) = list(&failure["expectations"]).iter().find(|it| it["cost"] == *cost)
         else {
@@ -289,8 +319,15 @@ fn check_expectations(trial: &Trial, entry: &Entry, failure: &Value) {
             Some(amount) if cost != "exitCode" => amount <= number(expected),
             _ => measured == expected,
         };
-        let is_right =
-            verdict["met"] == is_met && (measured.is_null() || *measured == failure[cost]);
+        // `exitCode: 0` fails if any container was killed.
+        let is_other_container =
+            cost == "exitCode" && measured == 137 && failure["stopFailed"] == true;
+        let is_right = verdict["met"] == is_met
+            && if measured.is_null() {
+                may_be_unmeasured(trial, entry, failure, cost, own)
+            } else {
+                *measured == failure[cost] || is_other_container
+            };
         require!(
             trial,
             is_right,
@@ -299,4 +336,30 @@ fn check_expectations(trial: &Trial, entry: &Entry, failure: &Value) {
             failure[cost]
         );
     }
+}
+
+/// The reasons for "not measured". The other checks have confirmed the fields that they use.
+fn may_be_unmeasured(
+    trial: &Trial,
+    entry: &Entry,
+    failure: &Value,
+    cost: &str,
+    own: Option<Period>,
+) -> bool {
+    let seen = &trial.seen;
+    let has_happened = failure["error"].is_null()
+        && failure["checkFailed"] == false
+        && failure["missingSymptom"].is_null()
+        && (entry.fields["run"].is_null() || !list(&failure["harms"]).is_empty());
+    let (Some(own), Some(recovery), true) =
+        (own, failure["secondsToRecover"].as_f64(), has_happened)
+    else {
+        return true;
+    };
+
+    let is_overlapped = own.to < seen.end && lost_by_entries(seen, seen.since(own.to)) > 0.0
+        || entry.at + recovery > own.to;
+    let was_broken_before = seen.keys("workload/").any(|key| key.ends_with(INVALID));
+    let hits_web = entry.fields.to_string().contains("web");
+    is_overlapped || was_broken_before || cost == "requestsLost" && !hits_web
 }

@@ -20,6 +20,13 @@ const KINDS: [Kind; 10] = [
     Kind::Node,
 ];
 
+/// What the API cannot know about the machines.
+#[derive(Default, PartialEq)]
+pub(super) struct Machines {
+    pub(super) powered: Vec<String>,
+    pub(super) cut_off: Vec<String>,
+}
+
 /// The machines and the application. Each object is converted only when it has changed.
 #[derive(Default)]
 pub(super) struct Objects {
@@ -63,8 +70,8 @@ impl Objects {
         self.known.iter().filter(move |(it, _)| it.kind() == kind).map(|(_, value)| value)
     }
 
-    pub(super) fn facts(&self, powered: &[String]) -> SortedMap<String, Value> {
-        let pods = Vec::from_iter(self.all(Kind::Pod).map(|it| pod(it, powered)));
+    pub(super) fn facts(&self, machines: &Machines) -> SortedMap<String, Value> {
+        let pods = Vec::from_iter(self.all(Kind::Pod).map(|it| pod(it, machines)));
         let mut all = SortedMap::new();
         for (object, value) in &self.known {
             let (name, status) = (object.name(), &value["status"]);
@@ -74,7 +81,7 @@ impl Objects {
             }
             match object.kind() {
                 Kind::EndpointSlice => continue,
-                Kind::Pod => add("pod", pod(value, powered)),
+                Kind::Pod => add("pod", pod(value, machines)),
                 Kind::Job => add("workload", json!({"failed": has(value, "Failed")})),
                 Kind::Service => add("service", json!({"ready": self.endpoints(name)})),
                 Kind::PersistentVolumeClaim => add(
@@ -88,7 +95,7 @@ impl Objects {
                 Kind::Node => add(
                     "node",
                     json!({
-                        "off": !powered.iter().any(|it| it == name),
+                        "off": !machines.powered.iter().any(|it| it == name),
                         "ready": has(value, "Ready"),
                         "cordoned": value["spec"]["unschedulable"] == true,
                     }),
@@ -125,7 +132,7 @@ fn has(object: &Value, condition: &str) -> bool {
         .any(|it| it["type"] == condition && it["status"] == "True")
 }
 
-pub(super) fn pod(pod: &Value, powered: &[String]) -> Value {
+pub(super) fn pod(pod: &Value, machines: &Machines) -> Value {
     let containers = list(&pod["status"]["containerStatuses"]);
     let codes = |state| {
         Vec::from_iter(
@@ -140,7 +147,8 @@ pub(super) fn pod(pod: &Value, powered: &[String]) -> Value {
         "deleted": pod["metadata"]["deletionTimestamp"].is_string(),
         "restarts": containers.iter().filter_map(|it| it["restartCount"].as_u64()).sum::<u64>(),
         "node": node,
-        "unpowered": node.is_string() && !powered.iter().any(|it| node == it),
+        "unpowered": node.is_string() && !machines.powered.iter().any(|it| node == it),
+        "cutOff": machines.cut_off.iter().any(|it| node == it),
         "codes": codes("state"),
         "lastCodes": codes("lastState"),
     })
@@ -148,7 +156,10 @@ pub(super) fn pod(pod: &Value, powered: &[String]) -> Value {
 
 fn workload(object: &Value, pods: &[Value]) -> Value {
     let own = Vec::from_iter(pods.iter().filter(|it| {
-        it["app"] == object["metadata"]["name"] && it["ready"] == true && it["unpowered"] == false
+        it["app"] == object["metadata"]["name"]
+            && it["ready"] == true
+            && it["unpowered"] == false
+            && it["cutOff"] == false
     }));
     let status = &object["status"];
     let (wanted, present, updated) = match text(&object["kind"]) {

@@ -19,10 +19,10 @@ use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 
 use podlab_network::load::LoadStats;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::harness::{isolated, program, slow, sweep};
-use case::Case;
+use case::{Case, Extra};
 use testimony::{Period, SLACK, Testimony};
 use twins::Twin;
 
@@ -52,8 +52,43 @@ fn the_report_of_an_experiment_agrees_with_what_kubectl_and_the_clients_see() {
 #[test]
 fn the_cases_in_which_the_judge_has_found_a_fault_stay_right() {
     let folder = tempfile::tempdir().unwrap();
-    for seed in [74, 169, 193] {
+    for seed in [5, 74, 169, 193] {
         assert_eq!(judge(seed, folder.path()), Ok(Vec::new()), "seed {seed}");
+    }
+}
+
+#[slow]
+#[test]
+fn an_altered_report_is_rejected() {
+    let mut case = Case::draw(4);
+    let fields = json!({"break": "no-endpoints", "target": "web", "for": "16s", "expect": {"requestsLost": 0}});
+    case.entries = vec![case::Entry { at: 6.0, fields, stands_for: None }];
+    case.spec["manifests"].as_array_mut().unwrap().truncate(2);
+    case.spec["load"].as_array_mut().unwrap().truncate(1);
+
+    let folder = tempfile::tempdir().unwrap();
+    let mut trial = Trial::hold(case, &folder.path().join("case.yaml")).unwrap();
+    assert_eq!(trial.findings.take(), [""; 0]);
+
+    let original = trial.report.clone();
+    let service = list(&original["lanes"]).iter().position(|it| it["kind"] == "service").unwrap();
+    for (pointer, value) in [
+        ("/failures/0/requestsLost", json!(3)),
+        ("/failures/0/recovered", json!(false)),
+        ("/failures/0/secondsToRecover", json!(2)),
+        ("/failures/0/secondsWithoutPod", json!(16)),
+        ("/failures/0/expectations/0/met", json!(true)),
+        ("/failures/0/expectations/0/measured", Value::Null),
+        ("/failures/0/harms/0/kind", json!("crashed")),
+        ("/total/requestsUnexplained", json!(5)),
+        (&format!("/lanes/{service}/spans/1/ready"), json!(1)),
+        ("/ending", json!("At the end, all 9 Pods are ready.")),
+        ("/solved", json!(true)),
+    ] {
+        trial.report = original.clone();
+        *trial.report.pointer_mut(pointer).expect(pointer) = value;
+        trial.check();
+        assert!(!trial.findings.take().is_empty(), "{pointer}");
     }
 }
 
@@ -121,11 +156,15 @@ impl Trial {
 
         let seen = witness::watch(&case, &report);
         let trial = Self { case, report, exit_code, seen, findings: RefCell::default() };
-        costs::check(&trial);
-        if setting("PODLAB_JUDGE_COSTS_ONLY").is_none() {
-            trial.check_recording();
-        }
+        trial.check();
         Ok(trial)
+    }
+
+    fn check(&self) {
+        costs::check(self);
+        if setting("PODLAB_JUDGE_COSTS_ONLY").is_none() {
+            self.check_recording();
+        }
     }
 
     fn check_recording(&self) {
@@ -136,6 +175,10 @@ impl Trial {
         }
         self.check_total();
         self.check_commands();
+        // The witness cannot see the state of every part of a cluster, such as a stopped API server.
+        if Extra::of(self.case.seed) == Some(Extra::AnyFailure) {
+            return;
+        }
         lanes::check(self);
         harms::check(self);
         sentences::check_lines(self);

@@ -186,14 +186,14 @@ pub(super) fn check_ending(trial: &Trial) {
     let nodes = seen.keys("node/").filter(|key| !seen.ever(key, near, is_machine_well));
     let mut due = Vec::from_iter(workloads.chain(nodes).map(|key| key.split_once('/').unwrap().1));
     if seen.ever("write/api", near, |it| it["writable"] == false) {
-        due.push("kubectl can change nothing");
+        due.push("rejects writes");
     }
     if seen.lost(None, near) > 0.0 {
         due.push("still fail");
     }
     due.retain(|it| !ending.contains(it));
     let counted = ending
-        .split_once(" more thing")
+        .split_once(" more object")
         .map_or(0, |(start, _)| start.rsplit(' ').next().unwrap().parse().unwrap());
     require!(trial, due.len() <= counted, "\"{ending}\" leaves out {due:?}");
 }
@@ -213,6 +213,7 @@ fn holds_at_end(seen: &Testimony, clause: &str) -> bool {
     };
 
     match Vec::from_iter(clause.split(' '))[..] {
+        ["the", "API", ..] => seen.ever("write/api", near, |it| it["writable"] == false),
         ["no", "workload", ..] => are_ready(0.into()),
         ["the", "only", ..] => are_ready(1.into()),
         ["both", ..] => are_ready(2.into()),
@@ -234,9 +235,8 @@ fn holds_at_end(seen: &Testimony, clause: &str) -> bool {
         ["no", component, "is", "active"] => {
             !seen.ever(&format!("renewal/{component}"), seen.since(seen.end - 3.0), |_| true)
         }
-        ["kubectl", ..] => seen.ever("write/api", near, |it| it["writable"] == false),
         // With one request a second, of which only some fail, the last loss can be a while ago.
-        [.., "still", "fail"] | [_, "leads", "nowhere"] => {
+        [.., "still", "fail"] | [_, "does", "not", "answer"] => {
             seen.lost(None, seen.since(seen.end - 10.0)) > 0.0
                 || is("service", &|it| it["ready"] == 0)
         }

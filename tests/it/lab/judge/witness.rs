@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::application::{DATA_FOLDER, INVALID};
 use super::case::{Case, Entry};
-use super::facts::{self, Objects};
+use super::facts::{self, Machines, Objects};
 use super::testimony::{LOOKS_A_SECOND, Period, Stretch, Testimony};
 use super::{list, number, text};
 
@@ -26,7 +26,7 @@ struct Witness {
     seen: Testimony,
     objects: Objects,
     revision: u64,
-    powered: Vec<String>,
+    machines: Machines,
     /// How many answers of each duration, in milliseconds, each client had at the last look.
     answers: SortedMap<String, SortedMap<u64, u64>>,
     /// The tracks whose last stretch has not ended.
@@ -108,11 +108,16 @@ impl Witness {
             }
         }
 
-        let machines = ["master-1", "master-2", "master-3", "node-1", "node-2"];
-        let powered =
-            Vec::from_iter(machines.into_iter().filter(|it| cluster.is_on(it)).map(str::to_owned));
-        let mut has_changed = powered != self.powered;
-        self.powered = powered;
+        let those = |holds: &dyn Fn(&str) -> bool| {
+            let names = ["master-1", "master-2", "master-3", "node-1", "node-2"];
+            Vec::from_iter(names.into_iter().filter(|it| holds(it)).map(str::to_owned))
+        };
+        let machines = Machines {
+            powered: those(&|name| cluster.is_on(name)),
+            cut_off: those(&|name| cluster.is_on(name) && cluster.is_partitioned(name)),
+        };
+        let mut has_changed = machines != self.machines;
+        self.machines = machines;
         if cluster.revision() != self.revision {
             self.note_passing_states(cluster, now);
             has_changed |= self.objects.refresh(cluster);
@@ -122,7 +127,7 @@ impl Witness {
             }
         }
         if has_changed {
-            self.turn_to(self.objects.facts(&self.powered), now);
+            self.turn_to(self.objects.facts(&self.machines), now);
         }
     }
 
@@ -158,7 +163,7 @@ impl Witness {
                         .unwrap();
                 let shown = facts::shown(&object);
                 if kind == Kind::Pod {
-                    let mut facts = facts::pod(&shown, &self.powered);
+                    let mut facts = facts::pod(&shown, &self.machines);
                     if change.current.is_none() {
                         facts["deleted"] = true.into();
                     }

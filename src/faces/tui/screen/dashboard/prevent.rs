@@ -17,7 +17,7 @@ use super::line_of;
 use crate::hit::HitAreas;
 use crate::screen::Screen;
 use crate::screen::lab::paint::{self, Scroll};
-use crate::screen::load::lanes::prose;
+use crate::screen::load::lanes::{listing, prose};
 use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::widget::scroll;
@@ -44,7 +44,10 @@ fn table_lines(context: &ScreenContext<'_>, prevent: &Prevent, area: Rect) -> Ve
         );
         lines.push(Line::default());
     }
-    lines.extend(prose(context, &prevent.notes, columns));
+    for note in prevent.notes.chunks(1) {
+        lines.extend(prose(context, note, columns));
+    }
+    lines.extend(listing(context, &prevent.listing));
     lines
 }
 

@@ -98,6 +98,7 @@ impl LanesView {
         }
         lines.extend(lanes.table.iter().flat_map(table));
         lines.extend(prose(context, &lanes.ending, columns));
+        lines.extend(listing(context, &lanes.listing));
         lines.extend(prose(
             context,
             &[Sentence::new(context.text("lanes-keys"), Meaning::Muted)],
@@ -171,4 +172,12 @@ pub(in crate::screen) fn prose(
         text::spans([vec![("  ".to_owned(), context.style(Meaning::Text))], row].concat())
     })
     .collect()
+}
+
+/// YAML is never wrapped, since its indentation matters.
+pub(in crate::screen) fn listing(
+    context: &ScreenContext<'_>,
+    yaml: &[String],
+) -> Vec<Line<'static>> {
+    yaml.iter().map(|line| context.spans(vec![(format!("  {line}"), Meaning::Muted)])).collect()
 }

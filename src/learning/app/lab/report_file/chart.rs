@@ -38,10 +38,7 @@ pub(super) fn html(chart: &TimeChart, locale: &Locale) -> String {
     html += "<div class=\"lane-ticks\">";
     html.extend(chart.ticks.iter().map(|it| label("small", it)));
     html.extend(
-        chart
-            .folds
-            .iter()
-            .map(|cell| label("small", &Label { cell: cell - 2, text: "≈".to_owned() })),
+        chart.folds.iter().map(|cell| label("i", &Label { cell: cell - 2, text: "≈".to_owned() })),
     );
     html += "</div><figcaption>";
     for key in TimeChart::keys(&[chart], locale) {
@@ -50,6 +47,9 @@ pub(super) fn html(chart: &TimeChart, locale: &Locale) -> String {
             serde_json::json!(key.look),
             escaped(&key.label)
         );
+    }
+    if !chart.folds.is_empty() {
+        html += &format!("<small>≈ {}</small>", escaped(&locale.text("lane-key-fold")));
     }
     html + "</figcaption></figure>\n"
 }

@@ -6,8 +6,8 @@ mod page;
 
 use podlab_cluster::Cluster;
 use podlab_lab::recording::{Period, Recording};
-use podlab_lab::variants::Column;
-use podlab_lab::{Account, Programme};
+use podlab_lab::variants::Variants;
+use podlab_lab::{Account, Programme, variant};
 use podlab_scenario::failure::Plan;
 
 pub use page::{Page, STYLE};
@@ -17,7 +17,8 @@ use super::report::{self, Report, Sentence};
 use super::sections::{self, Entry, Happening, Section};
 use super::table::Table;
 use super::time_chart::{Frame, Mark, TimeChart};
-use super::{assumptions, closing, overview, results, variants, words};
+use super::variants::Rows;
+use super::{assumptions, closing, headline, overview, results, variants, words};
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
 
@@ -26,13 +27,13 @@ pub const MARK: &str = "<!-- podlab report -->";
 /// A page has room for finer cells than a terminal.
 const CHART_COLUMNS: usize = 150;
 
-/// `start` is the cluster before the timeline. `columns` is empty if nothing is compared.
+/// `start` is the cluster before the timeline. It has the order of the printed report.
 #[must_use]
 pub fn of_experiment<'l>(
     locale: &'l Locale,
     played: &Programme,
     start: &Cluster,
-    columns: &[Column],
+    compared: Option<&Variants>,
 ) -> Page<'l> {
     let mut page = Page::new(
         locale,
@@ -42,26 +43,55 @@ pub fn of_experiment<'l>(
     let mut cluster = overview::sentences(locale, &played.scenario, start);
     cluster.extend(overview::troubles(locale, start));
     page.sentences(&[Sentence::new(cluster.join(" "), Meaning::Muted)]);
-    page.sentences(&results::ending(locale, played));
-    page.chart(Section::whole(played).chart(locale, played, CHART_COLUMNS));
+
+    for section in &sections::of(played) {
+        write_section(section, played, &mut page);
+    }
+
+    page.heading(&locale.text("experiment-whole-run"));
+    if sections::of(played).iter().filter(|section| !section.entries.is_empty()).count() > 1 {
+        page.chart(Section::whole(played).chart(locale, played, CHART_COLUMNS));
+    }
     if let Some(table) = closing::table(played, locale) {
         page.table(&table);
     }
+    page.sentences(&results::brief_ending(locale, played));
 
-    if !columns.is_empty() {
-        page.heading(&locale.text("variants-title"));
-        page.table(&variants::table(locale, played, &variants::set_ups(locale, columns)));
-        page.sentences(&variants::notes(locale, played, columns));
-        page.code(&variants::listing(played, columns));
-    }
-
-    let sections = sections::of(played);
-    let has_own_charts = sections.iter().filter(|it| !it.entries.is_empty()).count() > 1;
-    for section in &sections {
-        write_section(section, played, has_own_charts, &mut page);
+    if let Some(compared) = compared {
+        write_variants(played, compared, &mut page);
     }
     page.assumptions(assumptions::sentences(locale, start));
     page
+}
+
+/// Adds the scenario to the page of its run.
+pub fn write_source(played: &Programme, page: &mut Page<'_>) {
+    let text = variant::without_secrets(&played.scenario, &played.recording().secrets);
+    page.folded(
+        &page.locale.text("report-source"),
+        &text.unwrap_or_else(|error| error.to_string()),
+    );
+}
+
+/// Each variant gets the chart of its first run, below that of the baseline.
+fn write_variants(played: &Programme, all: &Variants, page: &mut Page<'_>) {
+    let locale = page.locale;
+    let compared = variants::compared(locale, played, all, Rows::All);
+    page.heading(&locale.text("variants-title"));
+    if let Some(table) = &compared.table {
+        page.table(table);
+    }
+    page.sentences(&compared.notes);
+    page.code(&compared.listing);
+
+    let columns = variants::shown(all);
+    for column in columns.iter().filter(|_| columns.len() > 1) {
+        let Some(run) = column.runs().first() else { continue };
+        if let Some(chart) = Section::whole(run).chart(locale, run, CHART_COLUMNS) {
+            page.subheading(&variants::heading(locale, column));
+            page.chart(Some(chart));
+        }
+    }
 }
 
 /// Returns the page of a run that ended with an error instead of a result.
@@ -73,26 +103,20 @@ pub fn of_error(locale: &Locale, title: &str, error: &str) -> String {
     page.into_document()
 }
 
-fn write_section(section: &Section<'_>, played: &Programme, has_chart: bool, page: &mut Page<'_>) {
-    let (locale, secrets) = (page.locale, &played.recording().secrets);
-    let numbered = Vec::from_iter(
-        section.entries.iter().filter_map(|Entry { number, item }| Some(((*number)?, *item))),
-    );
-    for (number, item) in &numbered {
-        page.heading(&format!("{number} {}", results::title(locale, played, item)));
-        page.code(&Vec::from_iter(
-            item.plan().iter().flat_map(|it| it.causes()).map(|it| secrets.hide(&it)),
-        ));
+fn write_section(section: &Section<'_>, played: &Programme, page: &mut Page<'_>) {
+    let locale = page.locale;
+    for Entry { number, item } in &section.entries {
+        let Some(number) = number else { continue };
+        page.heading(&format!("{number} {}", results::title_with_target(locale, played, item)));
+        page.paragraphs(&results::brief(locale, played, item));
+        page.sentences(&results::report(locale, played, item).verdicts);
     }
 
-    if has_chart {
-        page.chart(section.chart(locale, played, CHART_COLUMNS));
-    }
-    page.happenings(&section.happenings(locale, played), played.started_at);
-    for (number, item) in &numbered {
-        let report = results::report(locale, played, item);
-        page.result(*number, &[report.result, report.verdicts].concat());
-    }
+    let chart = section.chart(locale, played, CHART_COLUMNS);
+    let mut happenings = section.happenings(locale, played);
+    happenings.retain(|happening| chart.is_none() || !happening.is_detail());
+    page.chart(chart);
+    page.happenings(&happenings, played.started_at);
 }
 
 #[must_use]
@@ -105,6 +129,7 @@ pub fn of_failure<'l>(
 ) -> Page<'l> {
     let (report, zero) = (Report::new(locale, Some(plan), account), account.began_at);
     let mut page = Page::new(locale, words::title(locale, &plan.failure), None);
+    page.paragraphs(&headline::of(locale, Some(plan), account, recording));
     page.code(&Vec::from_iter(plan.causes().iter().map(|it| recording.secrets.hide(it))));
     page.sentences(report.earlier.map(|it| Sentence::new(it, Meaning::Muted)).as_slice());
 
@@ -115,9 +140,9 @@ pub fn of_failure<'l>(
         recording,
         &Frame { period, zero, marks, columns: CHART_COLUMNS },
     ));
-    let lines = report::lines(locale, Some(plan), account, zero);
+    let mut lines = report::lines(locale, Some(plan), account, zero);
+    lines.retain(|line| !line.is_detail);
     page.happenings(&Vec::from_iter(lines.into_iter().map(Happening::Fact)), zero);
-    page.result(1, &report.result);
 
     if !compared.is_needless {
         let rows = compared.bars.iter().map(|bar| {

@@ -41,10 +41,24 @@ impl<'l> Page<'l> {
         self.body.extend(sentences.iter().map(|it| element("p", it) + "\n"));
     }
 
-    pub(super) fn result(&mut self, number: usize, sentences: &[Sentence]) {
-        self.body += &format!("<div class=\"result\"><b>{number}</b><div>\n");
-        self.sentences(sentences);
-        self.body += "</div></div>\n";
+    pub(super) fn subheading(&mut self, text: &str) {
+        self.body += &format!("<h3>{}</h3>\n", escaped(text));
+    }
+
+    pub(super) fn paragraphs(&mut self, paragraphs: &[Vec<Sentence>]) {
+        for sentences in paragraphs {
+            let spans = Vec::from_iter(sentences.iter().map(|sentence| element("span", sentence)));
+            self.body += &format!("<p class=\"headline\">{}</p>\n", spans.join(" "));
+        }
+    }
+
+    /// A long text that the reader can open.
+    pub(super) fn folded(&mut self, title: &str, text: &str) {
+        self.body += &format!(
+            "<details><summary>{}</summary><pre>{}</pre></details>\n",
+            escaped(title),
+            escaped(text)
+        );
     }
 
     pub(super) fn code(&mut self, lines: &[String]) {

@@ -123,6 +123,12 @@ impl Draft {
         };
 
         let mut row = Row::named(words::who(locale, &who));
+        if let Some((namespace, name)) = row.name.split_once('/')
+            && first.subject.key().is_some_and(|key| *key.namespace == *namespace)
+            && is_only_namespace(recording, namespace)
+        {
+            row.name = name.to_owned();
+        }
         row.is_pod = matches!(first.subject, Subject::Pod(_));
         if count == 1 {
             let nodes = SortedSet::from_iter(
@@ -157,6 +163,13 @@ impl Draft {
                     } else {
                         piece.look
                     };
+                }
+                // A quota shows its fullest resource, which may become another.
+                if let (State::Quota { resource, .. }, State::Quota { resource: last, .. }) =
+                    (stretch.state, lane.state_before(scale.period().to))
+                    && resource != last
+                {
+                    piece.label = format!("{resource} {}", piece.label);
                 }
 
                 // The margin may begin before the recording does.
@@ -199,6 +212,7 @@ fn piece_of(locale: &Locale, state: &State) -> Piece {
         ),
         State::Endpoints { ready: 0, leaving: 0, .. } => (Look::Failed, text("lane-no-endpoints")),
         State::Endpoints { is_misrouted: true, .. } => (Look::Failed, text("lane-misrouted")),
+        State::Endpoints { is_silent: true, .. } => (Look::Failed, text("lane-silent")),
         State::Endpoints { ready: 0, .. } => (Look::Stopping, "0".to_owned()),
         State::Endpoints { ready, .. } => (Look::Steady, ready.to_string()),
         State::Replicas(replicas) => {
@@ -322,4 +336,10 @@ fn note_of_pod(
         Some(pod) => status(locale, pod),
         None => locale.text("lane-deleted"),
     })
+}
+
+/// The label of a lane has little room, so it names its namespace only if the application has several.
+fn is_only_namespace(recording: &Recording, namespace: &str) -> bool {
+    let mut keys = recording.lanes().filter_map(|(_, lane)| lane.subject.key());
+    keys.all(|key| ["", "kube-system", namespace].contains(&&*key.namespace))
 }
