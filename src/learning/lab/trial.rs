@@ -31,7 +31,7 @@ enum Timeline {
         windows: Vec<u64>,
     },
     Failure {
-        wanted: Break,
+        wanted: Box<Break>,
         expect: Option<Expectation>,
     },
     /// It hits the same workload again, and is repaired after `lasts`.
@@ -90,7 +90,7 @@ impl Recipe {
         wanted: Break,
         expect: Option<Expectation>,
     ) -> Self {
-        let timeline = Timeline::Failure { wanted, expect };
+        let timeline = Timeline::Failure { wanted: Box::new(wanted), expect };
         Self { scenario: Arc::clone(scenario), timeline, length: Length::Full }
     }
 
@@ -127,7 +127,7 @@ impl Recipe {
             }
             Timeline::Failure { wanted, expect } => {
                 let copy = fork();
-                let cue = Cue::of_failure(wanted.clone(), *expect, &copy);
+                let cue = Cue::of_failure(Break::clone(wanted), *expect, &copy);
                 (copy, cue)
             }
             Timeline::Plan { plan, lasts } => {

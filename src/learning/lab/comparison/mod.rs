@@ -134,7 +134,7 @@ impl Conditions {
                 return Err(LabError::BrokenBefore(stuck.name().into()));
             }
             None if self.replaces_pods => Script::to_roll_out(plan, &changes),
-            _ if changes.is_empty() => return Ok(Setup::Ready(before.clone())),
+            _ if changes.is_empty() => return Ok(Setup::Ready(before.clone().into())),
             _ => Script::to_protect(plan, &changes),
         };
         Ok(Setup::by_script(scenario, before, plan, script))

@@ -24,7 +24,7 @@ pub struct Series {
     begin: Begin,
     recipe: Recipe,
     is_decisive: IsDecisive,
-    setup: Option<Box<Setup>>,
+    setup: Option<Setup>,
     running: Option<Box<Trial>>,
     runs: Vec<Programme>,
     /// `None` until it has ended.
@@ -50,7 +50,7 @@ impl Series {
     /// In a cluster that is ready as it is.
     pub(crate) fn in_cluster(recipe: Recipe, cluster: &Cluster) -> Self {
         let cluster = Arc::new(cluster.clone());
-        Self::new(recipe, move || Ok(Setup::Ready(Cluster::clone(&cluster))))
+        Self::new(recipe, move || Ok(Setup::Ready(Cluster::clone(&cluster).into())))
     }
 
     pub(crate) fn until(
@@ -111,9 +111,9 @@ impl Series {
     fn work(&mut self, steps: u64) -> Result<(), LabError> {
         let setup = match &mut self.setup {
             Some(setup) => setup,
-            None => self.setup.insert(Box::new((self.begin)()?)),
+            None => self.setup.insert((self.begin)()?),
         };
-        let Setup::Ready(cluster) = &**setup else { return setup.advance(steps) };
+        let Setup::Ready(cluster) = &*setup else { return setup.advance(steps) };
 
         let trial = match &mut self.running {
             Some(trial) => trial,

@@ -24,8 +24,8 @@ const SERVING_WAIT_MAX: SimDuration = SimDuration::from_secs(3 * 60);
 
 #[derive(Clone)]
 pub(crate) enum Setup {
-    RollingOut(Rollout),
-    Ready(Cluster),
+    RollingOut(Box<Rollout>),
+    Ready(Box<Cluster>),
 }
 
 #[derive(Clone)]
@@ -35,7 +35,7 @@ pub(crate) struct Rollout {
     script: u64,
     workload: Option<ObjectKey>,
     /// Until it has been checked that the workload still runs on the node that the failure hits.
-    unplaced: Option<Box<Plan>>,
+    unplaced: Option<Plan>,
     /// The indices of the loads that were served before.
     served: Vec<usize>,
     started_at: SimTime,
@@ -53,16 +53,16 @@ impl Setup {
         copy.restore_workstation_programs();
         let number = start(script, &mut copy);
 
-        Self::RollingOut(Rollout {
+        Self::RollingOut(Box::new(Rollout {
             player: Player::new(scenario, copy, Vec::new()),
             scenario: Arc::clone(scenario),
             script: number,
-            unplaced: Some(Box::new(plan.clone())),
+            unplaced: Some(plan.clone()),
             workload: plan.site.workload_key(),
             served: (0..cluster.loads().len()).filter(|load| is_served(cluster, *load)).collect(),
             started_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
-        })
+        }))
     }
 
     /// Handles about this many steps of the simulation.
@@ -88,7 +88,7 @@ impl Setup {
         if stand_ins::assumed(&cluster).is_some() {
             markers::store(&mut cluster);
         }
-        *self = Self::Ready(cluster);
+        *self = Self::Ready(cluster.into());
         Ok(())
     }
 }

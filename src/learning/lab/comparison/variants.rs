@@ -110,13 +110,16 @@ impl Variants {
             Recipe::like(played, Arc::clone(scenario.as_ref().unwrap_or(&played.scenario)));
         let series = Series::new(recipe, move || {
             let scenario = scenario.clone().map_err(LabError::Refused)?;
-            run::settled(&scenario, seed).map(Setup::Ready).map_err(|error| {
-                // Its place is in a text that nobody has written.
-                let text = error.to_string();
-                let reason =
-                    text.split_once(&*scenario.source).and_then(|(_, rest)| rest.split_once(": "));
-                LabError::Refused(reason.map_or(&*text, |(_, reason)| reason).to_owned())
-            })
+            run::settled(&scenario, seed).map(|cluster| Setup::Ready(cluster.into())).map_err(
+                |error| {
+                    // Its place is in a text that nobody has written.
+                    let text = error.to_string();
+                    let reason = text
+                        .split_once(&*scenario.source)
+                        .and_then(|(_, rest)| rest.split_once(": "));
+                    LabError::Refused(reason.map_or(&*text, |(_, reason)| reason).to_owned())
+                },
+            )
         });
         self.columns.push(Column { variant: Some(variant), is_suggested, series });
     }
