@@ -230,7 +230,8 @@ fn the_protections_against_a_dead_node_are_those_of_the_workload_that_it_hits_ha
     let shop = deployment("shop", "replicas: 1", "image: nginx")
         .replace("{containers:", "{nodeSelector: {kubernetes.io/hostname: node-2}, containers:");
     let output = broken("node-down node/node-2 --from", &format!("{api}---\n{shop}"));
-    assert!(output.contains("change only shop"), "{output}");
+    let words = Vec::from_iter(output.split_whitespace()).join(" ");
+    assert!(words.contains("change only shop"), "{output}");
 }
 
 #[slow]
