@@ -33,6 +33,8 @@ pub(crate) struct Act {
     pub(crate) at: SimTime,
     /// `None` if nothing would have happened without it.
     pub(crate) replay: Option<Replay>,
+    /// Whether it is the first act in a cluster that looked calm. Its replay is rarely needed then.
+    pub(crate) is_alone: bool,
     /// Whether something else was broken, or had not been repaired, when it began.
     pub(crate) is_amid_trouble: bool,
     pub(crate) has_expectations: bool,

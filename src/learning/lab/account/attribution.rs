@@ -5,6 +5,7 @@
 //! Failed requests are divided in the same way, by subtracting those of the replay.
 
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
+use podlab_model::ObjectKey;
 
 use super::act::Act;
 use super::replay::{Original, Replay};
@@ -67,11 +68,15 @@ struct Sweep<'a> {
     recording: &'a Recording,
     /// In the order of their beginnings.
     acts: &'a [Act],
+    /// The workloads in which a container has crashed.
+    crashed: SortedSet<&'a ObjectKey>,
 }
 
 impl Attribution {
     pub(super) fn of(recording: &Recording, acts: &[Act]) -> Self {
-        let sweep = Sweep { recording, acts };
+        let crashes = recording.lines.iter().filter(|line| line.fact.is_crash());
+        let crashed = crashes.filter_map(|line| recording.workload_of(line.lane)).collect();
+        let sweep = Sweep { recording, acts, crashed };
         let mut spells =
             Vec::from_iter(recording.lanes().flat_map(|(lane, _)| sweep.spells_of(lane)));
         sweep.hand_over(&mut spells);
@@ -108,6 +113,13 @@ impl Attribution {
 }
 
 impl Sweep<'_> {
+    /// All that follows an act in a calm cluster is its doing, unless another workload crashes. That
+    /// one may have only looked healthy.
+    fn replay_of<'a>(&self, act: &'a Act) -> Option<&'a Replay> {
+        let has_foreign_crash = self.crashed.iter().any(|workload| !act.aims.contains(workload));
+        act.replay.as_ref().filter(|_| !act.is_alone || has_foreign_crash)
+    }
+
     /// The acts that may have caused something at this instant, the latest first.
     fn suspects(&self, at: SimTime) -> Vec<usize> {
         let begun =
@@ -136,7 +148,7 @@ impl Sweep<'_> {
         let group = self.recording[self.recording[lane].group].subject.key();
         self.suspects(at).into_iter().find(|index| {
             let act = &self.acts[*index];
-            let Some(replay) = &act.replay else { return true };
+            let Some(replay) = self.replay_of(act) else { return true };
 
             let is_target = group.as_ref().is_some_and(|key| act.aims.contains(key));
             let may_drift = act.is_amid_trouble && act.is_narrow() && !is_target;
@@ -222,7 +234,7 @@ impl Sweep<'_> {
     fn rest_of(&self, spell: Spell) -> Option<Spell> {
         let Spell { lane, ailment, floor, .. } = spell;
         let mut later = self.acts.iter().skip(spell.owner.map_or(0, |owner| owner + 1));
-        let replay = later.find(|act| !act.only_looks)?.replay.as_ref()?;
+        let replay = self.replay_of(later.find(|act| !act.only_looks)?)?;
         let period = spell.period.within(Period { from: replay.from, to: self.recording.until });
         if period.length() == SimDuration::ZERO
             || matches!(self.recording[lane].subject, Subject::Pod(_))
@@ -265,7 +277,7 @@ impl Sweep<'_> {
             if left == 0 {
                 return;
             }
-            let replay = self.acts[index].replay.as_ref();
+            let replay = self.replay_of(&self.acts[index]);
             let without = replay.map_or_else(Requests::default, |replay| {
                 replay.requests(self.recording, client, period)
             });

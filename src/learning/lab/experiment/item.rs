@@ -141,15 +141,17 @@ impl Item {
             return self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)));
         }
 
-        // Where nothing else can happen, all that follows is this entry's doing.
         let is_first = stage.acts.iter().all(|act| act.only_looks);
-        let needs_replay =
-            !self.only_looks() && (!is_first || stage.recorder.is_unsettled(stage.cluster));
-        let fork = needs_replay.then(|| stage.schedule.fork_without(index)).flatten();
+        let is_alone = is_first && !stage.recorder.is_unsettled(stage.cluster);
+        let fork = if self.only_looks() { None } else { stage.schedule.fork_without(index) };
         let replay = fork.map(|player| Replay::new(player, stage.recorder.clone()));
 
-        let mut act =
-            Act { replay, has_expectations: self.cue.expect.is_some(), ..self.act(at, stage) };
+        let mut act = Act {
+            replay,
+            is_alone,
+            has_expectations: self.cue.expect.is_some(),
+            ..self.act(at, stage)
+        };
         act.is_amid_trouble |= stage.acts.iter().any(|earlier| earlier.is_in_effect(at));
 
         let has_setup = self.plan().is_some_and(|plan| !plan.failure.prepare.is_empty());
