@@ -265,6 +265,7 @@ fn is_flawless(seen: &Testimony, period: Period) -> bool {
         && seen
             .keys("renewal/")
             .all(|key| seen.ever(key, Period { to: period.from + 5.0, ..period }, |_| true))
+        && !seen.ever("latency/", period, super::lanes::is_slow)
         && !seen.ever("df/", period, |it| it["full"] == true)
         && !seen.ever("claim/", period, |it| it["status"] != "Bound")
 }

@@ -61,7 +61,8 @@ pub(super) fn seen(seen: &Testimony) -> SortedSet<Harm> {
             was_ready
                 && seen.seconds(key, all, |it| has_no_pod(it) && it["serving"] == 0) > 2.0 * SLACK,
         );
-        add("few-replicas", name, seen.seconds(key, all, lacks_pods) > ORDINARY_WAIT);
+        let was_short = seen.ever(key, Period::around(0.0), lacks_pods);
+        add("few-replicas", name, !was_short && seen.seconds(key, all, lacks_pods) > ORDINARY_WAIT);
         add(
             "stuck",
             name,
@@ -73,9 +74,10 @@ pub(super) fn seen(seen: &Testimony) -> SortedSet<Harm> {
         add(
             "refused",
             name,
-            seen.ever("event/", all, |it| {
-                it["app"] == name && text(&it["message"]).contains("exceeded quota")
-            }),
+            !was_short
+                && seen.ever("event/", all, |it| {
+                    it["app"] == name && text(&it["message"]).contains("exceeded quota")
+                }),
         );
         add("failed-stop", name, event("FailedPreStopHook"));
     }
