@@ -69,7 +69,7 @@ pub(crate) struct Break {
     #[arg(long, value_name = "FILE.html")]
     report: Option<PathBuf>,
     /// Print every fact, also those that the chart shows.
-    #[arg(long, requires = "name")]
+    #[arg(long, requires = "name", conflicts_with = "all")]
     verbose: bool,
     /// For people or for programs.
     #[arg(short, long, value_enum, default_value_t = Format::Text)]
