@@ -12,6 +12,8 @@ const MARGIN_MILLIS: u64 = 50;
 const STREAK_MIN: u64 = 8;
 /// A streak ends when no answer has been slow for this long.
 const QUIET: SimDuration = SimDuration::from_secs(3);
+/// When most requests fail, answers are rare, and a short pause does not show that they are fast.
+const SPARSE_QUIET: SimDuration = SimDuration::from_secs(10);
 
 #[derive(Clone)]
 pub(super) struct Stopwatch {
@@ -29,7 +31,20 @@ struct Streak {
     from: SimTime,
     last: SimTime,
     answers: SortedMap<u64, u64>,
+    /// The fast answers since the last slow one.
+    fast_answers: u64,
     is_told: bool,
+}
+
+impl Streak {
+    fn new(at: SimTime) -> Self {
+        Self { from: at, last: at, answers: SortedMap::new(), fast_answers: 0, is_told: false }
+    }
+
+    fn has_ended(&self, now: SimTime) -> bool {
+        let is_sparse = !self.is_told && self.fast_answers < STREAK_MIN;
+        now >= self.last + if is_sparse { SPARSE_QUIET } else { QUIET }
+    }
 }
 
 impl Stopwatch {
@@ -74,11 +89,12 @@ impl Stopwatch {
             is_answered = true;
             client.durations.push(Durations { at, millis, count });
             if millis >= usual * 2 + MARGIN_MILLIS {
-                let new =
-                    || Streak { from: at, last: at, answers: SortedMap::new(), is_told: false };
-                let streak = self.streak.get_or_insert_with(new);
+                let streak = self.streak.get_or_insert_with(|| Streak::new(at));
                 streak.last = at;
+                streak.fast_answers = 0;
                 *streak.answers.entry(millis).or_default() += count;
+            } else if let Some(streak) = &mut self.streak {
+                streak.fast_answers += count;
             }
         }
         self.record(at, usual, is_answered, recording);
@@ -87,7 +103,7 @@ impl Stopwatch {
     fn record(&mut self, now: SimTime, usual: u64, is_answered: bool, recording: &mut Recording) {
         let Some(streak) = &mut self.streak else { return };
         let fast = State::Latency { millis: usual, is_slow: false };
-        let is_quiet = now >= streak.last + QUIET;
+        let is_quiet = streak.has_ended(now);
 
         if is_quiet && streak.is_told {
             // Without answers, the client's own lane tells what has become of them.

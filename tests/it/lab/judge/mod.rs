@@ -52,7 +52,7 @@ fn the_report_of_an_experiment_agrees_with_what_kubectl_and_the_clients_see() {
 #[test]
 fn the_cases_in_which_the_judge_has_found_a_fault_stay_right() {
     let folder = tempfile::tempdir().unwrap();
-    for seed in [5, 20, 74, 169, 193] {
+    for seed in [5, 20, 37, 74, 169, 193] {
         assert_eq!(judge(seed, folder.path()), Ok(Vec::new()), "seed {seed}");
     }
 }
