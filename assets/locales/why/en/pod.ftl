@@ -305,6 +305,7 @@ correct-mount = Check what the volume holds, and who may write to it. A mount hi
 probe-passes-later = The container { $container } is starting. Its { $probe } probe will pass in about { $wait }.
 probe-passes = The { $probe } probe of { $container } would pass now. The kubelet has not run it again yet.
 probe-initial-delay = The { $probe } probe of { $container } first runs { $delay } after the start. Until then the Pod is not ready.
+probe-not-run = This is a prediction: the kubelet first runs the probe { $delay } after the container starts.
 probe-fails = The { $probe } probe of { $container } fails.
 probe-forced = The readiness probe of { $container } fails because the Pod has the annotation { $annotation }, which podlab uses to inject this failure.
 remove-probe-annotation = Remove the annotation.

@@ -273,6 +273,7 @@ probe-initial-delay = { $container } 的{ $probe ->
     [liveness] 存活探针
    *[readiness] 就绪探针
   }在启动 { $delay } 后才第一次执行。在那之前 Pod 不会就绪。
+probe-not-run = 这是预测：kubelet 要在容器启动 { $delay } 后才第一次执行这个探针。
 probe-fails = { $container } 的{ $probe ->
     [startup] 启动探针
     [liveness] 存活探针

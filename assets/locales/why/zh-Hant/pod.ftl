@@ -273,6 +273,7 @@ probe-initial-delay = { $container } 的{ $probe ->
     [liveness] 存活探測
    *[readiness] 就緒探測
   }在啟動 { $delay } 後才第一次執行。在那之前 Pod 不會就緒。
+probe-not-run = 這是預測：kubelet 要在容器啟動 { $delay } 後才第一次執行這個探測。
 probe-fails = { $container } 的{ $probe ->
     [startup] 啟動探測
     [liveness] 存活探測

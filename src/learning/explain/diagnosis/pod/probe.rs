@@ -27,6 +27,7 @@ findings! {
             container: String,
             delay: SimDuration,
         },
+        "probe-not-run" => NotRun { delay: SimDuration },
         "probe-fails" => Fails { probe: String, container: String },
         "probe-forced" => Forced { container: String, annotation: String },
         "remove-probe-annotation" => RemoveAnnotation {},
@@ -217,6 +218,14 @@ fn failure(
     starved(check, rehearsal, &answer)
         .or(cause)
         .unwrap_or_else(|| probe_failure::explain(check, instance, rehearsal, answer))
+        .note_if(prediction_note(check, instance))
+}
+
+/// `None` if the kubelet may have run the probe, in this container or an earlier one.
+fn prediction_note(check: Check<'_>, instance: &Instance) -> Option<ProbeFinding> {
+    let delay = check.initial_delay();
+    let has_not_run = instance.config.attempt == 0 && check.member.lifetime(instance) < delay;
+    has_not_run.then_some(ProbeFinding::NotRun { delay })
 }
 
 /// `None` unless the probe got this answer because requests wait for CPU.

@@ -35,6 +35,15 @@ fn a_probe_asks_for_a_path_that_is_not_there() {
 }
 
 #[test]
+fn the_failure_of_a_probe_is_a_prediction_until_its_first_run() {
+    let fields = "image: nginx, livenessProbe: {httpGet: {port: 8080}, initialDelaySeconds: 40}";
+    let (before, after) = (why(fields, 20), why(fields, 55));
+
+    assert!(before.contains("port 8080") && before.contains("40s"), "{before}");
+    assert!(after.contains("port 8080") && !after.contains("prediction"), "{after}");
+}
+
+#[test]
 fn a_probe_names_a_port_that_is_not_declared() {
     let fields = "image: podlab/web, readinessProbe: {tcpSocket: {port: http}}";
     assert_snapshot!(why(fields, 20), @r#"
