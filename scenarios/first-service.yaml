@@ -672,7 +672,7 @@ spec:
         - port: 80
           targetPort: 8080
     - kubectl apply -f reviews-service.yaml
-    detect: "services('default').exists(s, s.name in ['stock', 'reviews'] && s.spec.ports.all(p, p.port == 80 && p.targetPort in (s.name == 'stock' ? [80, 8080] : [80, 8080, 9000])))"
+    detect: "services('default').exists(s, s.name in ['stock', 'reviews'] && s.spec.ports.all(p, p.port == 80 && string(p.targetPort).matches('^[0-9]+$') && p.targetPort != (s.name == 'stock' ? 9000 : 7000)))"
     because:
       en: Nothing is listening on that `targetPort`. It must be the port shown in the application's log.
       zh-Hant: 沒有程式在監聽這個 `targetPort`。它必須是程式在日誌裡印出的連接埠。

@@ -348,9 +348,9 @@ spec:
           pods('default', 'app=uploads').exists(p, p.ready && !p.deleting && p.spec.volumes.exists(v,
             has(v.persistentVolumeClaim)) && written('default', p.name, 'app', '/data/photo') <= p.created)
         unmet:
-          en: The Pod that wrote the photo is still running.
-          zh-Hant: 寫入照片的那個 Pod 還在跑。
-          zh-Hans: 写入照片的那个 Pod 还在跑。
+          en: The Pod that wrote the photo is still running. Delete it, to verify that the photo survives.
+          zh-Hant: 寫入照片的那個 Pod 還在跑。刪除它，確認照片會留下來。
+          zh-Hans: 写入照片的那个 Pod 还在跑。删除它，确认照片会留下来。
     hints:
     - en: Create the PVC, mount it in the Deployment, and write the photo. Then delete the Pod.
       zh-Hant: 先建立 PVC，在 Deployment 裡掛載它，再寫入照片。最後刪除 Pod。
@@ -410,31 +410,6 @@ spec:
       en: A hostPath is a directory on one node. The next Pod might run on the other node, where the files don't exist. It is also a security risk.
       zh-Hant: hostPath 是某一個節點上的資料夾。下一個 Pod 可能落在另一個節點，什麼都找不到；而且它也有安全風險。
       zh-Hans: hostPath 是某一个节点上的目录。下一个 Pod 可能落在另一个节点，什么都找不到；而且它也有安全风险。
-  - name: upload-again
-    run:
-    - kubectl exec deploy/uploads -- sh -c 'echo cat | tee /tmp/photo /data/photo'
-    - wait-goal 30s
-    - kubectl exec deploy/uploads -- kill 1
-    - wait-goal 60s
-    - kubectl delete pod -l app=uploads
-    - wait-goal 60s
-    - kubectl apply -f claim.yaml
-    - >-
-      kubectl patch deployment uploads -p '{"spec":{"template":{"spec":{"volumes":[{"name":"data","emptyDir":null,"persistentVolumeClaim":{"claimName":"uploads"}}]}}}}'
-    - kubectl rollout status deployment uploads
-    - kubectl delete pod -l app=uploads
-    - kubectl rollout status deployment uploads
-    - wait 15s
-    - kubectl exec deploy/uploads -- sh -c 'echo cat > /data/photo'
-    detect: >-
-      pods('default', 'app=uploads').exists(p, p.ready && !p.deleting &&
-        persistentvolumes().exists(v, v.created < p.created) &&
-        file('default', p.name, 'app', '/data/photo') != '' &&
-        written('default', p.name, 'app', '/data/photo') > p.created)
-    because:
-      en: One step is left, because this Pod wrote the photo itself. To verify that the photo survives, delete the Pod and look in the next one.
-      zh-Hant: 這張照片是這個 Pod 自己寫的。能不能活得比 Pod 久，要等這個 Pod 走了才知道：刪掉它，看看下一個。
-      zh-Hans: 这张照片是这个 Pod 自己写的。能不能活得比 Pod 久，要等这个 Pod 走了才知道：删掉它，看看下一个。
   debrief:
     en: |
       - Files in a container's own file system are lost when the container stops.

@@ -43,6 +43,7 @@ mod markdown;
 mod message;
 mod mock_ups;
 mod mouse;
+mod neighbours;
 mod newcomer;
 mod node_shell;
 mod obstacles;

@@ -1,12 +1,11 @@
 //! Tests of help that follows the cluster: hints, blocked rollouts, script checks and logins.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::{Unmet, load};
+use podlab_scenario::load;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
 
-const SETTLING_TIME: SimDuration = SimDuration::from_secs(45);
 const BROKEN_IMAGE: &str = r#"
 apiVersion: podlab.dev/v1
 kind: Scenario
@@ -38,76 +37,10 @@ spec:
     because: Cake is no drink.
 "#;
 
-/// How a neighbour of a solution has to end.
-#[derive(Clone, Copy, Debug)]
-enum End {
-    Solved,
-    /// The blocked rollout of this Deployment is explained without a hint.
-    Surge(&'static str),
-    /// The goal's part with this index is named as unmet.
-    Part(usize),
-}
-
-/// `way` are the lines that lead to the step, and `{}` in `command` stands for each value.
-fn assert_ends(lesson: &str, way: &[&str], command: &str, cases: &[(&str, End)]) {
-    for (value, end) in cases {
-        let mut learner = Learner::at(lesson, LARGE);
-        for line in way {
-            learner.follow(line, &mut |_, _| {});
-        }
-        learner.go_on(&mut |_, _| {});
-        learner.wait(SimDuration::from_secs(5));
-
-        let step = learner.session().lesson().current();
-        learner.run(&command.replace("{}", value));
-        learner.wait(SETTLING_TIME);
-
-        let panes = learner.panes();
-        let state = learner.session().lesson();
-        let is_as_expected = match end {
-            End::Solved => state.current() > step,
-            End::Surge(name) => {
-                let story = Vec::from_iter(panes.story.split_whitespace()).join(" ");
-                story.contains(&format!("extra {name} Pod")) && story.contains("maxUnavailable")
-            }
-            End::Part(index) => {
-                state.unmet(step) == Some(Unmet::Part(*index)) && panes.task.contains("Not yet")
-            }
-        };
-        assert!(is_as_expected, "{lesson}: {value}: {end:?}\n{}", panes.screen);
-    }
-}
-
 #[track_caller]
 fn assert_in_order(story: &str, texts: &[&str]) {
     let places = Vec::from_iter(texts.iter().map(|text| story.find(text)));
     assert!(places[0].is_some() && places.is_sorted(), "{texts:?}\n{story}");
-}
-
-#[test]
-fn each_request_for_web_passes_or_is_explained() {
-    let cases = [("500m", End::Solved), ("501m", End::Part(1)), ("0", End::Part(4))];
-    assert_ends("pending-cpu", &[], "kubectl set resources deploy web --requests=cpu={}", &cases);
-}
-
-#[test]
-fn each_request_for_reports_passes_or_is_explained() {
-    let surge = End::Surge("reports");
-    let cases = [("500m", End::Solved), ("501m", surge), ("1000m", surge), ("2", End::Part(1))];
-    assert_ends(
-        "pending-cpu",
-        &[],
-        "kubectl set resources deploy reports --requests=cpu={}",
-        &cases,
-    );
-}
-
-#[test]
-fn each_request_within_the_quota_passes_or_is_explained() {
-    let way = ["kubectl create quota small --hard=pods=2 -n trial", "wait-goal 10s"];
-    let command = "kubectl set resources deploy -n team --requests=cpu={}";
-    let cases = [("100m web", End::Solved), ("250m --all", End::Surge("batch"))];
-    assert_ends("quota", &way, command, &cases);
 }
 
 #[test]
