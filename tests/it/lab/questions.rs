@@ -43,6 +43,15 @@ fn a_share_of_the_pods_is_deleted_again_and_again() {
 
 #[slow]
 #[test]
+fn two_slow_clients_get_one_sentence_with_the_higher_latency() {
+    let (_, output) = podlab(tempfile::tempdir().unwrap().path(), "break slow");
+    let text = Vec::from_iter(output.split_whitespace()).join(" ");
+    assert_eq!(text.matches("p99").count(), 1, "{output}");
+    assert!(text.contains("p99 latency: 4"), "{output}");
+}
+
+#[slow]
+#[test]
 fn a_delay_is_a_result_although_no_request_is_lost() {
     let spec = "expect: {requestsLost: 0, latencyP99: 300ms}
   timeline: [{at: 10s, break: slow, target: web, delay: 400ms, for: 30s, expect: {secondsToRecover: 32s}}]";

@@ -46,8 +46,13 @@ pub fn name(kind: &HarmKind) -> &'static str {
 /// Those that a reader has not got elsewhere: lost requests and the ending have places of their own,
 /// and the Service of a workload without a ready Pod leads nowhere as a matter of course.
 pub fn notable(outcome: &Outcome) -> impl Iterator<Item = &Harm> {
-    outcome.harms.iter().filter(|harm| match harm.kind {
+    // Each client has its own latency, but the sentence names no client.
+    let slowest =
+        outcome.harms.iter().filter(|harm| matches!(harm.kind, HarmKind::Slow { .. })).max();
+
+    outcome.harms.iter().filter(move |harm| match harm.kind {
         HarmKind::RequestsLost { .. } | HarmKind::Lasts => false,
+        HarmKind::Slow { .. } => Some(*harm) == slowest,
         HarmKind::Unreachable { seconds } => {
             seconds > outcome.seconds_without_pod.own + 1 || outcome.seconds_without_pod.own == 0
         }
