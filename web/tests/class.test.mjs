@@ -176,13 +176,15 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
   await teacher.locator("#story input").fill("node loses");
   await press(teacher, "Enter");
   await sees(teacher, "Kubernetes does not know that yet");
+  const [pod, outcome] = await Promise.all([".card.as-pod[data-key*=web]", ".outcome"].map((it) => teacher.locator(it).first().boundingBox()));
+  assert.ok(pod.y + pod.height <= outcome.y, "the room sees the Pods that the failure hit");
+  await picture(teacher, "presenter");
   await teacher.keyboard.type("echo '<b>'$((6*7))\n");
 
   await ada.locator(".typed").getByRole("button", { name: "Run" }).click();
   await sees(ada, /\d:\d\d[^]*echo '<b>'[^]*<b>42/);
   assert.doesNotMatch(await teacher.locator("body").innerText(), /Ada/);
   await assertAccessible(teacher);
-  await picture(teacher, "class-presenter");
 
   // The crowd comes last, since the server begins to grade each seat.
   await click(teacher, "Back to the list");
