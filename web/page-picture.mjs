@@ -7,12 +7,11 @@ import { visit } from "./tests/harness.mjs";
 const PICTURE = fileURLToPath(new URL("../docs/pictures/page.png", import.meta.url));
 
 await visit({ viewport: { width: 1280, height: 760 }, colorScheme: "light", serviceWorkers: "block" }, async ({ page, url, sees }) => {
-  await page.goto(url);
-  await page.getByRole("link", { name: "Lab", exact: true }).click();
-  // The first click chooses the failure, and the second causes it.
-  await page.locator(".lab-row.failure", { hasText: "gets SIGTERM" }).click();
-  await page.locator(".lab-row[aria-current=true]", { hasText: "gets SIGTERM" }).click();
-  await sees(/a 10s preStop sleep\s*0/);
+  await page.goto(`${url}#lab`);
+  await sees("Everything is healthy");
+  await page.locator(".card.as-pod[data-key*=web]").first().click();
+  await page.locator(".card-menu").getByRole("button", { name: "SIGTERM" }).click();
+  await sees("With a 10s preStop sleep");
   await page.mouse.move(0, 0);
   await page.screenshot({ path: PICTURE, caret: "initial" });
 });
