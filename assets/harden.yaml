@@ -15,13 +15,13 @@ spec:
   steps:
   - say:
       en: |
-        Six failures are waiting for this shop, and each one that it survives is a point. Try them all, in copies of the cluster:
+        This shop faces six failures, and you earn a point for each one that it survives. This command tests all six without affecting your cluster:
 
             check
 
-        Read what has happened, change `web` with kubectl, and check again. Your last check counts, until one survives all six.
+        Read the results, update the `web` Deployment with kubectl, and run `check` again. Your latest check sets your score.
 
-        The quota `shop` is your budget, and has to stay as it is.
+        The `shop` quota is your budget, so do not change it.
       zh-Hant: |
         有六種故障等著這間商店，每撐過一種就得一分。在叢集的複本中全部試一遍：
 
@@ -49,22 +49,22 @@ spec:
             c.image == 'lab/web:1' && !has(c.command)) &&
           size(get('Deployment', 'default', 'web').spec.template.spec.containers) == 1
         unmet:
-          en: "`web` has to keep its one container, with the image `lab/web:1` and its command."
+          en: "`web` must keep its single container, with the image `lab/web:1` and the default command."
           zh-Hant: "`web` 必須保留唯一的容器，以及映像檔 `lab/web:1` 和它的指令。"
           zh-Hans: "`web` 必须保留唯一的容器，以及镜像 `lab/web:1` 和它的命令。"
-        met: {en: "`web` is still the shop's program", zh-Hant: "`web` 仍是商店的程式", zh-Hans: "`web` 仍是商店的程序"}
+        met: {en: "`web` uses its original image", zh-Hant: "`web` 仍是商店的程式", zh-Hans: "`web` 仍是商店的程序"}
       - break: sigterm
         target: web
         expect: {requestsLost: 0}
         unmet:
-          en: "`check` has not shown that the shop survives a deleted Pod."
+          en: "No `check` has shown that the shop survives a Pod deletion."
           zh-Hant: "`check` 還沒有證明商店撐得過一個 Pod 被刪除。"
           zh-Hans: "`check` 还没有证明商店扛得住一个 Pod 被删除。"
       - break: rollout
         target: web
         expect: {requestsLost: 0, recovered: true}
         unmet:
-          en: "`check` has not shown that the shop survives a rollout."
+          en: "No `check` has shown that the shop survives a rollout."
           zh-Hant: "`check` 還沒有證明商店撐得過滾動更新。"
           zh-Hans: "`check` 还没有证明商店扛得住滚动更新。"
       - break: broken-release
@@ -72,21 +72,21 @@ spec:
         for: 20s
         expect: {requestsLost: 0}
         unmet:
-          en: "`check` has not shown that the shop survives a broken release."
+          en: "No `check` has shown that the shop survives a broken release."
           zh-Hant: "`check` 還沒有證明商店撐得過有問題的新版本。"
           zh-Hans: "`check` 还没有证明商店扛得住有问题的新版本。"
       - break: traffic-spike
         target: web
         expect: {requestsLost: 100}
         unmet:
-          en: "`check` has not shown that the shop survives a crowd."
+          en: "No `check` has shown that the shop survives a traffic spike."
           zh-Hant: "`check` 還沒有證明商店撐得過流量暴增。"
           zh-Hans: "`check` 还没有证明商店扛得住流量激增。"
       - break: drain
         target: web
         expect: {requestsLost: 0, checkFailed: false}
         unmet:
-          en: "`check` has not shown that the shop survives a drain."
+          en: "No `check` has shown that the shop survives a drain."
           zh-Hant: "`check` 還沒有證明商店撐得過節點被排空。"
           zh-Hans: "`check` 还没有证明商店扛得住节点被排空。"
       - break: pending-taint
@@ -94,17 +94,17 @@ spec:
         for: 20s
         expect: {requestsLost: 0}
         unmet:
-          en: "`check` has not shown that the shop survives a taint on every node."
+          en: "No `check` has shown that the shop survives a taint on every node."
           zh-Hant: "`check` 還沒有證明商店撐得過所有節點被加上汙點。"
           zh-Hans: "`check` 还没有证明商店扛得住所有节点被加上污点。"
     hints:
-    - en: Open the report of a failure with its number. Look for the moment at which requests start failing.
+    - en: Press a failure's number to open its report, and find the moment when requests start failing.
       zh-Hant: 輸入故障的編號來開啟它的經過，找出請求開始失敗的那一刻。
       zh-Hans: 输入故障的编号来打开它的经过，找出请求开始失败的那一刻。
-    - en: A Pod must get no requests before it answers, and must go on answering until it gets no more. A rollout needs room in the quota, and draining the node of `db` costs orders.
+    - en: A Pod must not receive requests before it is ready, and must keep serving until it stops receiving them. A rollout needs spare quota, and orders fail while the node that runs `db` is drained.
       zh-Hant: Pod 能回應之前不該收到請求，而且要一直回應到不再收到請求為止。滾動更新需要配額有空位，而排空 `db` 所在的節點會損失訂單。
       zh-Hans: Pod 能响应之前不该收到请求，而且要一直响应到不再收到请求为止。滚动更新需要配额有空位，而排空 `db` 所在的节点会损失订单。
-    - en: Give `web` a readiness probe, a preStop sleep of 5 s and three replicas, and keep them off the node of `db` with a `podAntiAffinity`. A disruption budget makes a drain wait.
+    - en: Give `web` a readiness probe, a 5s preStop sleep and three replicas, and keep them off the node that runs `db` with a `podAntiAffinity`. A disruption budget makes a drain wait.
       zh-Hant: 為 `web` 加上就緒探測、5 秒的 preStop sleep 和三個副本，並用 `podAntiAffinity` 讓它們避開 `db` 的節點。中斷預算會讓排空等待。
       zh-Hans: 为 `web` 加上就绪探针、5 秒的 preStop sleep 和三个副本，并用 `podAntiAffinity` 让它们避开 `db` 的节点。中断预算会让排空等待。
   solutions:
@@ -151,12 +151,12 @@ spec:
     detect: >-
       get('Deployment', 'default', 'web').spec.replicas >= 5
     because:
-      en: More Pods share the load, but each of them still loses requests when it starts or stops. They also use up the quota.
+      en: More Pods share the load, but requests still fail whenever one starts or stops. The extra Pods also use up the quota.
       zh-Hant: 更多 Pod 能分擔負載，但每一個在啟動或停止時仍然會損失請求，而且會用光配額。
       zh-Hans: 更多 Pod 能分担负载，但每一个在启动或停止时仍然会损失请求，而且会用光配额。
   debrief:
     en: |
-      No single setting was enough. A probe protects the start of a Pod, a preStop hook its end, and replicas the time in between.
+      No single setting was enough. A probe protects requests while a Pod starts, a preStop hook protects them while it stops, and extra replicas serve them in between.
       `db` still has one Pod, so its node remains the shop's weak point.
     zh-Hant: |
       單靠一項設定並不夠。探測保護 Pod 的啟動，preStop hook 保護它的結束，副本則保護兩者之間的時間。

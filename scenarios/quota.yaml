@@ -94,7 +94,7 @@ spec:
     picture: {subject: [deployment/hello -n trial], veil: [namespace/team]}
     goal:
       title:
-        en: Limit the namespace trial to its two Pods
+        en: Limit the trial namespace to two Pods
         zh-Hant: 把命名空間 trial 限制在現有的兩個 Pod
         zh-Hans: 把命名空间 trial 限制在现有的两个 Pod
       parts:

@@ -9,7 +9,7 @@ spec:
     zh-Hant: Sidecar 容器
     zh-Hans: 边车容器
   summary:
-    en: A program needs its proxy until the very end. Control the order in which a Pod's containers stop.
+    en: An application needs its proxy until it has shut down. Control the order in which a Pod's containers stop.
     zh-Hant: 程式直到最後一刻都需要它的代理伺服器。學會控制 Pod 裡各容器停止的順序。
     zh-Hans: 程序直到最后一刻都需要它的代理。学会控制 Pod 中各容器停止的顺序。
   minutes: 10

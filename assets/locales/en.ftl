@@ -92,7 +92,7 @@ home-unfold = Show the list
 home-its-cluster = The lesson's initial cluster.
 home-chapters = Chapters
 home-found = Best matches for "{ $words }"
-home-total = { $solved } of { $count } solved, { $mastered } of them mastered
+home-total = { $solved } of { $count } solved, { $mastered } mastered
 home-here = you are here
 home-some-mastered = { $done } of { $count } mastered
 home-some-solved = { $done } of { $count } solved
@@ -248,7 +248,7 @@ text-logs = logs
 text-previous = previous logs
 text-gone = { $object } does not exist at this moment
 text-no-log = The container has not printed anything yet
-prompt-offered = (right arrow accepts)
+prompt-offered = (right arrow inserts it)
 prompt-pod-starts = { $pod } is starting. The next command waits for it.
 prompt-unaided = This step suggests no commands. Type them yourself, or type hint.
 prompt-none-left = No more suggested commands. The rest of the task is up to you.
@@ -1644,7 +1644,7 @@ lab-refused = The failure could not be injected: { $error }
 lab-lost = { $lost } of { $sent } requests failed.
 lab-lost-own = Failed requests that it caused: { $lost }.
 lab-lost-so-far = { $lost } of { $sent } requests have failed so far.
-lab-lost-by-client = At each address: { $clients }.
+lab-lost-by-client = By URL: { $clients }.
 lab-lost-of-client = `{ $name }` { $lost } of { $sent }
 lab-lost-none = All { $sent } requests succeeded.
 lab-lost-none-itself = The failure itself caused no failed requests.
@@ -1693,7 +1693,7 @@ lab-minutes = { $seconds ->
     [0] { $minutes }m
     *[other] { $minutes }m{ $seconds }s
     }
-lab-same-with = The same failure with
+lab-same-with = Comparison of fixes
 lab-unchanged = baseline
 lab-no-edit = nothing changed
 lab-no-further-change = no further change
@@ -1827,8 +1827,8 @@ experiment-visitors-outside = { $rate ->
    *[other] { $rate } requests per second go to
 } { $url }.
 experiment-no-visitors = There are no clients, so failed requests are not measured.
-experiment-no-service = Clients are added for any HTTP Service. Use `load` to send requests to a URL.
-experiment-no-load = `load` adds clients for a URL.
+experiment-no-service = podlab adds clients only for HTTP Services. For another URL, add `load` to the file.
+experiment-no-load = To send requests to a URL, add `load` to the file.
 experiment-next-title = Next, at { $clock }: { $title }
 experiment-ready = { $ready } of { $wanted } ready
 experiment-behind = behind service/{ $service }
@@ -1874,8 +1874,8 @@ key-board-fold = all failures
 key-board-account = what happened
 experiment-at-most = { $cost } at most { $value }
 experiment-equal = { $cost } { $value }
-experiment-met = Expected { $expected }, and measured { $measured }.
-experiment-missed = Expected { $expected }, but measured { $measured }.
+experiment-met = Expectation passed: { $expected } (actual: { $measured }).
+experiment-missed = Expectation failed: { $expected } (actual: { $measured }).
 experiment-unmeasured = Expected { $expected }, but that was not measured: { $reason }
 experiment-why-unfinished = the run ended before this failure did.
 experiment-why-command-failed = a command in this entry failed.
@@ -1963,7 +1963,7 @@ lane-key-waiting = waiting
 lane-key-some-lost = some fail
 lane-key-failed = failed
 lane-key-fold = time without changes, shortened
-harm-data-lost = The data of { $name } is lost.
+harm-data-lost = { $name } lost its data.
 harm-volume-full = PVC { $name } was full for { $time }.
 harm-no-changes = The API server rejected writes for { $time }.
 harm-no-leader = No { $name } was active for { $time }.
@@ -2014,8 +2014,8 @@ brief-command-failed = a command failed
 brief-requests-lost = { $lost } failed
 brief-lasts = not recovered
 brief-recovered = recovered in { $time }
-brief-exit = exit { $code } after { $time }
-brief-exit-at-once = exit { $code } at once
+brief-exit = exited after { $time } (code { $code })
+brief-exit-at-once = exited immediately (code { $code })
 brief-data-kept = data kept
 brief-nothing-matched = changed nothing
 brief-not-replaced = not replaced
@@ -2025,7 +2025,7 @@ end-several = At the end, { $first }, and { $last }.
 end-separator = {", "}
 end-all-ready = { $count ->
     [0] no workload requests a Pod
-    [one] the only active Pod is ready
+    [one] 1 of 1 Pod is ready
     [2] both Pods are ready
     *[other] all { $count } Pods are ready
     }
@@ -2076,7 +2076,7 @@ experiment-why-never-ready = a workload has had no ready Pod since the start.
 experiment-why-never-complete = a workload has been missing some Pods since the start.
 experiment-why-still-runs = a command in this entry never finished.
 experiment-column-total = total
-experiment-no-output = It prints nothing.
+experiment-no-output = (no output)
 lane-refused = Pod refused
 lab-take-back = To undo the failure:
 end-claim = { $name } is { $status }

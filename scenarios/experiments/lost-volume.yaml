@@ -4,7 +4,7 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata: {name: lost-volume, labels: {order: "4"}}
 spec:
-  title: {en: Which file survives, zh-Hant: 哪個檔案會留下來, zh-Hans: 哪个文件会留下来}
+  title: {en: "Which files survive?", zh-Hant: 哪個檔案會留下來, zh-Hans: 哪个文件会留下来}
   cluster: {nodes: 2}
   timeline:
   - {at: 5s, run: [kubectl exec db-0 -- touch /tmp/in-container /scratch/in-emptydir /data/in-claim]}

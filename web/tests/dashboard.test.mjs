@@ -30,7 +30,7 @@ test("two clicks make a Pod Pending, the headline and the chart explain it, and 
     assert.ok((await page.evaluate(measureSight)).isPictureWhole);
     await assertAccessible(page);
 
-    await besideHeadline(page, "restore the request").click();
+    await besideHeadline(page, "restore CPU request").click();
     await headline(page, "Repaired");
   }));
 

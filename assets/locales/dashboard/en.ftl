@@ -117,7 +117,7 @@ dashboard-cannot-remove-node = Nodes cannot be removed. Press 3 to drain this on
 ## The key 0, by the name of the failure that it repairs
 
 dashboard-repair = repair
-dashboard-repair-pending = restore the request
+dashboard-repair-pending = restore CPU request
 dashboard-repair-image-pull = roll back
 dashboard-repair-crash-loop = roll back
 dashboard-repair-rollout = roll back
@@ -212,12 +212,12 @@ dashboard-repaired-total = { $lost ->
 # Pending Pods
 dashboard-pending = Pending for { $time }: { $reason }
 dashboard-pending-cpu = { $fits ->
-    [yes] { $name } requests { $request } CPU, and no node has that much free
-    *[no] { $name } requests { $request } CPUs, and no node has more than { $largest }
+    [yes] a { $name } Pod requests { $request } CPU, but no node has that much free
+    *[no] a { $name } Pod requests { $request } CPUs, but the largest node has { $largest }
     }
 dashboard-pending-memory = { $fits ->
-    [yes] { $name } requests { $request } of memory, and no node has that much free
-    *[no] { $name } requests { $request } of memory, and no node has more than { $largest }
+    [yes] a { $name } Pod requests { $request } of memory, but no node has that much free
+    *[no] a { $name } Pod requests { $request } of memory, but the largest node has { $largest }
     }
 
 # Failing Pods

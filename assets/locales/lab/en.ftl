@@ -40,7 +40,7 @@ lab-fault = { $fault ->
 lab-undone = You start the repair.
 lab-repaired = The repair begins with `{ $command }`.
 lab-command-failed = `{ $command }` fails: { $error }
-lab-script-failed = A command fails: { $error }
+lab-script-failed = One of podlab's commands fails: { $error }
 lab-was-off = { $node } has no power.
 lab-were-off = These machines have no power: { $nodes }.
 lab-was-cut-off = { $node } is cut off from the network.
@@ -58,7 +58,7 @@ lab-node-not-ready-late = { lab-is } marked NotReady, { $age }s after { lab-its 
 lab-node-reports-not-ready = report{ lab-s } NotReady.
 lab-node-ready = { lab-is } Ready again.
 lab-node-pressure = report{ lab-s } { $condition }.
-lab-cordoned = { lab-is } cordoned, and get{ lab-s } no new Pods.
+lab-cordoned = { lab-is } cordoned and get{ lab-s } no new Pods.
 
 lab-recreates = stops all its old Pods before it creates a new one (`strategy: Recreate`).
 lab-not-created = { $by ->
@@ -93,10 +93,10 @@ lab-not-ready = fail{ lab-s } the readiness probe, and { lab-is } not ready.
 lab-pull-failed = cannot pull { $image } (ErrImagePull).
 lab-pull-back-off = wait{ lab-s } longer before each retry (ImagePullBackOff).
 lab-cannot-start = cannot start: { $message }
-lab-crashed = { lab-has } a container that exits with code { $code }.
-lab-struck = { lab-has } a container killed by { $signal } (exit code { $code }).
-lab-out-of-memory = { lab-has } a container killed for using too much memory (OOMKilled, exit code { $code }).
-lab-restarted = { lab-has } a container restarted by the kubelet.
+lab-crashed = fail{ lab-s }: a container exits with code { $code }.
+lab-struck = get{ lab-s } { $signal }, which kills a container (exit code { $code }).
+lab-out-of-memory = use{ lab-s } too much memory, so a container is killed (OOMKilled, exit code { $code }).
+lab-restarted = run{ lab-s } again after the kubelet restarts the container.
 lab-crash-back-off = wait{ lab-s } longer before each restart (CrashLoopBackOff).
 lab-data-in-pod = { $has_claim ->
     [yes] lose{ lab-s } { lab-its } data, since { $folder } is not on the PVC.
@@ -116,7 +116,7 @@ lab-exited-at-once = { $container ->
     *[other] get{ lab-s } { lab-stop-signal }{ lab-in }, which exits immediately with code { $code }.
     }
 lab-signal-lost = ignore{ lab-s } { lab-stop-signal }{ lab-in }: PID 1 (`{ $command }`) has no handler.
-lab-signal-ignored = get{ lab-s } { lab-stop-signal }{ lab-in }, but { lab-has } chosen to ignore it.
+lab-signal-ignored = get{ lab-s } { lab-stop-signal }{ lab-in }, but the program ignores it.
 lab-signal-waits = get{ lab-s } { lab-stop-signal }{ lab-in }. The shell handles it after `{ $command }` exits.
 lab-killed = get{ lab-s } SIGKILL{ lab-in } when the { $seconds }s grace period expires (`terminationGracePeriodSeconds`). The exit code is { $code }.
 lab-exited = exit{ lab-s } with code { $code }{ lab-in }.
@@ -138,7 +138,7 @@ lab-claim-bound = is bound to a volume.
 lab-claim-full = is full.
 lab-claim-has-room = has free space again.
 lab-claim-protected = stays Terminating while a Pod uses it (`kubernetes.io/pvc-protection`).
-lab-volume-deleted = has its old volume deleted, with all the data (`persistentVolumeReclaimPolicy: Delete`).
+lab-volume-deleted = loses its old volume and all the data (`persistentVolumeReclaimPolicy: Delete`).
 lab-volume-retained = leaves a Released volume, which keeps its data (`persistentVolumeReclaimPolicy: Retain`).
 lab-requests-fail = start failing ({ $how ->
     [refused] connection refused
@@ -186,5 +186,5 @@ lab-waits-for-disk = The disk is still attached to another node. Kubernetes wait
 lab-waits-for-lease = Another master waits for the old leader's lease to expire (`leader-elect-lease-duration`).
 lab-waits-for-commands = The failure is still being injected.
 lab-waits-for-repair = podlab waits for the repair.
-lab-waits-for-recovery = podlab waits to see if this self-heals.
+lab-waits-for-recovery = podlab waits to see if the cluster recovers by itself.
 lab-waits-for-more = The failure has no impact right now. podlab waits to see if that changes.

@@ -16,11 +16,12 @@ use super::value_parsers::{addon_parser, duration, size, timed_signal};
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub struct Play {
-    /// What to open: a lesson, an experiment, a failure (such as sigterm), lab (the default),
-    /// sandbox, empty-sandbox, a scenario file, manifests, an exam (exam-cka-N, exam-ckad-N,
-    /// exam-kcna-N), a full exam (such as exam-cka-full-N), an on-call shift (night-N) or an
-    /// incident (incident-N, or incident-network-level2-N to choose a topic and a level). Only an
-    /// incident can be combined with --from.
+    /// A lesson, an experiment, a failure to inject (such as pending), a scenario file, manifests,
+    /// lab (the default), sandbox or empty-sandbox. You can also generate an exercise, where each
+    /// number N gives a different one: a short exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
+    /// full-length exam (such as exam-cka-full-N), an on-call shift (night-N) or an incident
+    /// (incident-N, or incident-network-level2-N to choose a topic and a level). With --from, omit
+    /// this argument or name an incident.
     pub scenario: Option<String>,
     #[command(flatten)]
     pub fetch: FetchOptions,
@@ -29,7 +30,7 @@ pub struct Play {
     /// Start over, even if there is an unfinished attempt.
     #[arg(long)]
     pub restart: bool,
-    /// Continue from a copy of this attempt, for example one from another course or folder.
+    /// Resume the attempt that is saved in FILE, without changing that file.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["restart", "from"])]
     pub resume: Option<String>,
     /// Print plain lines of text instead of a full-screen interface, for screen readers. Without a
@@ -53,8 +54,8 @@ pub struct Play {
     /// and node labels.
     #[arg(long, requires = "from")]
     pub make_up: bool,
-    /// With --from FOLDER: the way to deploy it, as listed by `podlab check`. Repeat the option to
-    /// apply several together.
+    /// With --from FOLDER: the chart, kustomization or subfolder to deploy, as listed by `podlab
+    /// check`. Repeat the option to apply several together.
     #[arg(long, value_name = "NAME", requires = "from")]
     pub way: Vec<String>,
 }

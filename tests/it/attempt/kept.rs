@@ -58,7 +58,7 @@ fn a_lab_that_was_left_broken_still_has_the_headline_and_the_repair() {
 
     let mut app = started(folder.path());
     assert_shows(&mut app, "x wait:500ms", "Pending for");
-    assert_shows(&mut app, "", "0 restore the request");
+    assert_shows(&mut app, "", "0 restore CPU request");
     assert_shows(&mut app, "0 wait:15s", "Repaired");
 }
 

@@ -171,7 +171,7 @@ spec: {hard: {pods: 2}}
           error: timed out waiting for the condition
           The rollout of deployment/shop has 0 of 2 new Pods ready. 2 old Pods still serve.
           The API refuses to create a Pod for replicaset/shop-6f494fb886.
-          resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
+          resourcequota/pods limits pods to 2, with 2 already in use, so it rejects a request for 1 more.
           No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
           resourcequota/pods has spec.hard.pods: "2"
           That value is written in limits.yaml, line 9.

@@ -93,7 +93,7 @@ fn a_budget_that_blocks_a_drain_is_named_and_no_second_one_is_offered() {
 fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
     let container = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: example}]";
     let output = broken("sigterm --from", &deployment("db", "replicas: 1", container));
-    assert!(output.contains("The data of db is lost.") && !output.contains("replicas"), "{output}");
+    assert!(output.contains("db lost its data") && !output.contains("replicas"), "{output}");
 }
 
 #[slow]
@@ -145,7 +145,7 @@ fn a_database_under_a_name_of_its_own_is_known_by_its_port() {
     let db =
         deployment("db", "replicas: 1", "image: acme/shop-db:1, ports: [{containerPort: 5432}]");
     let output = broken("sigterm --from", &db);
-    assert!(output.contains("The data of db is lost.") && !output.contains("replicas"), "{output}");
+    assert!(output.contains("db lost its data") && !output.contains("replicas"), "{output}");
 }
 
 #[slow]
@@ -217,7 +217,7 @@ fn nslookup_takes_a_service_named_like_a_record_type_for_a_name() {
 fn a_database_that_the_kubelet_evicts_is_said_to_be_evicted_and_to_lose_its_data() {
     let output =
         broken("disk-full db --from", &deployment("db", "replicas: 1", "image: rabbitmq:4"));
-    assert!(output.contains("(Evicted)") && output.contains("The data of db is lost."), "{output}");
+    assert!(output.contains("(Evicted)") && output.contains("db lost its data"), "{output}");
 }
 
 #[slow]

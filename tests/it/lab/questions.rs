@@ -62,7 +62,7 @@ fn a_delay_is_a_result_although_no_request_is_lost() {
             "requests take 42",
             "are fast again",
             "slow for 30s",
-            "at most 300 ms, but measured 42",
+            "at most 300 ms (actual: 42",
             "1 of 3",
         ],
     );
@@ -106,14 +106,10 @@ fn the_whole_run_has_expectations_of_its_own_which_are_not_met_unmeasured() {
         ))
     };
     let outage = "break: no-endpoints, for: 10s";
-    tells(&file("requestsLost: 11%", outage), 0, &["at most 11%, and measured 10"]);
-    tells(&file("requestsLost: 0.5%", outage), 1, &["at most 0.5%, but measured 10"]);
+    tells(&file("requestsLost: 11%", outage), 0, &["at most 11% (actual: 10"]);
+    tells(&file("requestsLost: 0.5%", outage), 1, &["at most 0.5% (actual: 10"]);
     tells(&file("dataLost: false", outage), 1, &["no Pod uses a PVC"]);
-    tells(
-        &file("dataLost: false", "break: emptydir-lost"),
-        1,
-        &["dataLost false, but measured true"],
-    );
+    tells(&file("dataLost: false", "break: emptydir-lost"), 1, &["dataLost false (actual: true)"]);
     tells(
         &file("requestsLost: 0", "run: [kubectl delete pod -l app=wbe]"),
         1,

@@ -85,8 +85,8 @@ fn a_release_that_crashes_after_forty_seconds_is_charged_with_that() {
 #[slow]
 #[test]
 fn requests_count_when_they_end_however_long_they_take() {
-    tells(&case("open-requests-are-not-counted"), 1, &["but measured 21."]);
-    let text = tells(&case("patient-visitors-are-no-visitors"), 0, &["and measured 0."]);
+    tells(&case("open-requests-are-not-counted"), 1, &["(actual: 21)"]);
+    let text = tells(&case("patient-visitors-are-no-visitors"), 0, &["(actual: 0)"]);
     assert!(!text.contains("time out"), "{text}");
 }
 
@@ -276,7 +276,7 @@ fn other_seeds_expose_a_run_that_has_lost_no_request_by_luck() {
     let spec = "duration: 15s\n  timeline: [{at: 1s, break: sigterm, expect: {requestsLost: 0}}]";
     let text = experiment(spec).replace("  template:", "  replicas: 2\n  template:");
     let (code, output) = podlab(folder_with("day.yaml", &text).path(), "test day.yaml --seeds 8");
-    assert!(code == 1 && output.contains("but measured 1"), "{output}");
+    assert!(code == 1 && output.contains("(actual: 1"), "{output}");
 }
 
 #[slow]

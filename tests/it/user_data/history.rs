@@ -23,7 +23,7 @@ fn version_1_is_migrated_whole_and_the_file_of_another_device_is_merged_in() {
     Terminal::at_home(data.path(), 120, 36)
         .sees("Scenarios")
         .types("3")
-        .sees("1 of them mastered")
+        .sees("1 mastered")
         .types("q")
         .ends();
 

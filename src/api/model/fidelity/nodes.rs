@@ -95,14 +95,14 @@ pub(super) const ROWS: &[Row] = &[
         "probes",
         Simplified,
         "The first startup or liveness probe runs when its initial delay ends, not at the next \
-         tick of its period. HTTPS probes succeed on a stand-in, and on any open port that ends \
+         tick of its period. HTTPS probes succeed on a placeholder, and on any open port that ends \
          in 443.",
     ),
     row(
         "Pod",
         "CPU limits",
         Simplified,
-        "Requests and starts wait for their quota, but the cost of a start and of a stand-in is a \
+        "Requests and starts wait for their quota, but the cost of a start and of a placeholder is a \
          guess. A node that is short of CPU delays nothing.",
     ),
     row("Pod", "ephemeral containers", Modelled, ""),
@@ -181,7 +181,7 @@ pub(super) const ROWS: &[Row] = &[
         "images",
         Simplified,
         "An image is a description from a catalogue. Others cannot be pulled, or run as \
-         stand-ins. Python, Node.js and Ruby run only the shortest scripts.",
+         placeholders. Python, Node.js and Ruby run only the shortest scripts.",
     ),
     row(
         "Pod",
@@ -194,7 +194,7 @@ pub(super) const ROWS: &[Row] = &[
         "Pod",
         "images of your own",
         Simplified,
-        "A build skips downloads and compilers with a note, and a stand-in runs in place of your \
+        "A build skips downloads and compilers with a note, and a placeholder runs in place of your \
          code. So an image that works here can fail elsewhere.",
     ),
     row(

@@ -43,8 +43,8 @@ pub(crate) struct Break {
     /// The failure to inject, such as pending or node-down, or a scenario to run. Omit it to list
     /// all failures.
     name: Option<String>,
-    /// The target, such as deployment/web, shop/service/web or node/node-2 [default: the most
-    /// likely target].
+    /// The target, such as deployment/web, shop/service/web or node/node-2. By default, podlab
+    /// chooses a suitable one.
     #[arg(value_name = "KIND/NAME")]
     target: Option<String>,
     /// Test each workload against a rollout, a Pod deletion, a drain and a node failure, and print
@@ -57,8 +57,8 @@ pub(crate) struct Break {
     /// Use your own application: a manifest file or folder, a kustomization or a chart.
     #[arg(long, value_name = "PATH", conflicts_with = "scenario")]
     from: Option<PathBuf>,
-    /// With --from FOLDER: the way to deploy it, as listed by `podlab check`. Repeat the option to
-    /// apply several together.
+    /// With --from FOLDER: the chart, kustomization or subfolder to deploy, as listed by `podlab
+    /// check`. Repeat the option to apply several together.
     #[arg(long, value_name = "NAME", requires = "from")]
     way: Vec<String>,
     /// The URL path that clients request, such as /api/books. By default, they try the Ingress

@@ -104,11 +104,11 @@ fn the_number_on_the_screen_chooses_the_option_beside_it() {
 #[test]
 fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
     let mut learner = after_guessing("A Service");
-    assert!(learner.screen().contains("right arrow accepts"));
+    assert!(learner.screen().contains("right arrow inserts it"));
 
     learner.run("kubectl create namespace tea");
     let alone = learner.press("enter");
-    assert!(alone.contains("Create cake") && !alone.contains("right arrow accepts"), "{alone}");
+    assert!(alone.contains("Create cake") && !alone.contains("right arrow inserts it"), "{alone}");
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn neither_a_colon_nor_the_prompt_points_past_an_open_question() {
     let with_colon = LESSON.replace("Make a room.", "Make a room:");
     let mut learner = Learner::of(load("tea.yaml", &with_colon).unwrap().into(), LARGE);
     let open = learner.screen();
-    assert!(open.contains("Make a room.") && !open.contains("right arrow accepts"), "{open}");
+    assert!(open.contains("Make a room.") && !open.contains("right arrow inserts it"), "{open}");
 
     assert!(learner.press("1 enter").contains("$ kubectl create namespace tea  (right"));
 }

@@ -98,7 +98,7 @@ fn a_lesson_that_needed_hints_comes_back_the_next_day_and_its_task_masters_it() 
     device.sees("Mastered. This task comes back in");
 
     device.sleep(0);
-    device.sees("1 of 100 solved, 1 of them mastered");
+    device.sees("1 of 100 solved, 1 mastered");
     assert_eq!(device.learner.app.lesson_list().progress.scenarios.len(), 1);
 }
 
@@ -183,7 +183,7 @@ fn a_script_that_only_presses_keys_masters_no_lesson() {
         }
     }
     assert!(cards >= 9, "{cards}");
-    device.sees("3 of 100 solved, 0 of them mastered");
+    device.sees("3 of 100 solved, 0 mastered");
 }
 
 #[test]

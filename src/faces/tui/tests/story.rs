@@ -145,7 +145,7 @@ fn a_small_screen_names_the_task_and_counts_the_steps() {
 #[test]
 fn what_was_made_is_offered_again_behind_what_deletes_it() {
     let shown = seen("; 'create configmap cup' enter 'delete configmap cup' enter", SMALL);
-    assert!(shown.contains(" kubectl create configmap cup  (right arrow accepts)"), "{shown}");
+    assert!(shown.contains(" kubectl create configmap cup  (right arrow inserts it)"), "{shown}");
 }
 
 #[test]

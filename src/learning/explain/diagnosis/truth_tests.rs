@@ -137,7 +137,7 @@ fn a_job_and_a_stateful_set_whose_pods_are_refused_name_the_refusal() {
     Unwell
     statefulset/db: statefulset/db has 1 of 2 Pods ready.
     statefulset/db: The API refuses to create a Pod for statefulset/db.
-    resourcequota/few: resourcequota/few refuses a request for 1 more: it limits pods to 1, with 1 already in use.
+    resourcequota/few: resourcequota/few limits pods to 1, with 1 already in use, so it rejects a request for 1 more.
     root: resourcequota/few .spec.hard.pods = "1"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=2.
@@ -149,7 +149,7 @@ fn a_job_and_a_stateful_set_whose_pods_are_refused_name_the_refusal() {
     Unwell
     job/import: job/import has 0 of 1 completions.
     job/import: The API refuses to create a Pod for job/import.
-    resourcequota/few: resourcequota/few refuses a request for 1 more: it limits pods to 1, with 1 already in use.
+    resourcequota/few: resourcequota/few limits pods to 1, with 1 already in use, so it rejects a request for 1 more.
     root: resourcequota/few .spec.hard.pods = "1"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=2.

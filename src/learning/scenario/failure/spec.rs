@@ -176,7 +176,7 @@ pub enum Cost {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Protection {
-    /// It completes "The same failure with …".
+    /// It completes "With …, no request fails".
     pub title: Text,
     /// How it works. It is shown above the change, and has no variables.
     #[serde(default, skip_serializing_if = "Text::is_empty")]

@@ -118,19 +118,19 @@ pub const FUNCTIONS: &[Function] = &[
         "hall",
         (0, 0),
         "hall()",
-        "the hall: failed, off (names of equipment), down (names of servers), broken, repaired, autoRepair, boards, disks",
+        "the data centre: failed, off (names of equipment), down (names of servers), broken, repaired, autoRepair, boards, disks",
     ),
     function(
         "racks",
         (0, 0),
         "racks()",
-        "the racks of the hall: number, row, pdu, powered, cooled, celsius, load, loss",
+        "the data centre's racks: number, row, pdu, powered, cooled, celsius, load, loss",
     ),
     function(
         "servers",
         (0, 0),
         "servers()",
-        "the servers of the hall: name, rack, state, kernel, load",
+        "the data centre's servers: name, rack, state, kernel, load",
     ),
     function(
         "machine",

@@ -13,7 +13,7 @@ pub fn tally(marks: &[Mark]) -> [usize; 2] {
     [Mark::Solved, Mark::Mastered].map(|least| marks.iter().filter(|it| **it >= least).count())
 }
 
-/// `3 of 98 solved, 1 of them mastered`
+/// `3 of 98 solved, 1 mastered`
 pub fn total(context: &Context<'_>) -> String {
     let marks = marks(context.lesson_list);
     let [solved, mastered] = tally(&marks).map(Into::into);

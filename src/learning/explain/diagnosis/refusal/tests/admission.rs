@@ -78,7 +78,7 @@ fn a_controller_that_has_failed_for_long_has_to_be_woken() {
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
-    resourcequota/none: resourcequota/none refuses a request for 1 more: it limits pods to 0, with 0 already in use.
+    resourcequota/none: resourcequota/none limits pods to 0, with 0 already in use, so it rejects a request for 1 more.
     root: resourcequota/none .spec.hard.pods = "0"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=1.

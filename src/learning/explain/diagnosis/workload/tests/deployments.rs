@@ -69,7 +69,7 @@ fn a_rollout_without_room_to_surge_can_remove_a_pod_first() {
     Unwell
     deployment/web: The rollout of deployment/web has 0 of 2 new Pods ready. 2 old Pods still serve.
     replicaset/web-7cb8bb777b: The API refuses to create a Pod for replicaset/web-7cb8bb777b.
-    resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
+    resourcequota/pods: resourcequota/pods limits pods to 2, with 2 already in use, so it rejects a request for 1 more.
     note: No Pod may be unavailable, so the rollout needs room for an extra Pod before it removes an old one.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Request less, or free some of the quota by removing what is no longer needed.

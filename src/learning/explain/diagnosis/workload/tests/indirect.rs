@@ -15,12 +15,12 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     lab.sh("kubectl create deployment web --image=nginx
         kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true; sleep 40");
 
-    assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small refuses a request for 5Gi more: it limits requests.storage to 1Gi, with 0 already in use.");
+    assert_snapshot!(cause(&lab, "sts/db"), @"resourcequota/small limits requests.storage to 1Gi, with 0 already in use, so it rejects a request for 5Gi more.");
     assert_snapshot!(lab.why("deploy/web"), @r#"
     Unwell
     deployment/web: deployment/web has 0 of 1 Pod ready.
     deployment/web: The API refuses to create a ReplicaSet for deployment/web.
-    resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/replicasets.apps to 0, with 0 already in use.
+    resourcequota/small: resourcequota/small limits count/replicasets.apps to 0, with 0 already in use, so it rejects a request for 1 more.
     root: resourcequota/small .spec.hard["count/replicasets.apps"] = "0"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to count/replicasets.apps=1.
@@ -32,7 +32,7 @@ fn a_quota_may_refuse_a_claim_a_replica_set_or_a_job() {
     Unwell
     cronjob/tick: cronjob/tick was due 6s ago and has started no Job.
     cronjob/tick: The API refuses to create a Job for cronjob/tick.
-    resourcequota/small: resourcequota/small refuses a request for 1 more: it limits count/jobs.batch to 0, with 0 already in use.
+    resourcequota/small: resourcequota/small limits count/jobs.batch to 0, with 0 already in use, so it rejects a request for 1 more.
     root: resourcequota/small .spec.hard["count/jobs.batch"] = "0"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to count/jobs.batch=1.

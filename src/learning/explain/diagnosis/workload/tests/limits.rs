@@ -61,7 +61,7 @@ fn a_quota_is_unwell_only_while_it_refuses_a_workload() {
     Unwell
     resourcequota/pods: resourcequota/pods keeps replicaset/web-7887448d46 from creating what it needs.
     replicaset/web-7887448d46: The API refuses to create a Pod for replicaset/web-7887448d46.
-    resourcequota/pods: resourcequota/pods refuses a request for 1 more: it limits pods to 2, with 2 already in use.
+    resourcequota/pods: resourcequota/pods limits pods to 2, with 2 already in use, so it rejects a request for 1 more.
     root: resourcequota/pods .spec.hard.pods = "2"
     remedy: Request less, or free some of the quota by removing what is no longer needed.
     remedy: Raise the quota to pods=4.
