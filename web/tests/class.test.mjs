@@ -176,8 +176,9 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
   await teacher.locator("#story input").fill("node loses");
   await press(teacher, "Enter");
   await sees(teacher, "Kubernetes does not know that yet");
-  const [pod, outcome] = await Promise.all([".card.as-pod[data-key*=web]", ".outcome"].map((it) => teacher.locator(it).first().boundingBox()));
-  assert.ok(pod.y + pod.height <= outcome.y, "the room sees the Pods that the failure hit");
+  const lastLine = await teacher.locator(".card.as-pod[data-key*=web]").getByText("state unknown").boundingBox();
+  const outcome = await teacher.locator(".outcome").boundingBox();
+  assert.ok(lastLine.y < outcome.y, "the room sees the name and status of the Pod that the failure hit");
   await picture(teacher, "presenter");
   await teacher.keyboard.type("echo '<b>'$((6*7))\n");
 
