@@ -17,7 +17,7 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "pending" => &["Insufficient cpu"],
         "sigterm" | "rollout" => &["gets SIG", "get SIG", "ignores SIG"],
         "sigterm-ignored" => &["The exit code is 137"],
-        "crash" => &["killed by SIGKILL"],
+        "crash" => &["gets SIGKILL"],
         "not-ready" => &["annotation podlab.dev/not-ready"],
         // With several masters it only matters if a leader runs beside that API server.
         "api-server-down" => &["was active", "rejected writes", "survived the failure"],
@@ -37,11 +37,14 @@ fn symptoms(failure: &str) -> &'static [&'static str] {
         "broken-release" => &["have failed so far", "the readiness probe, and"],
         // An application with room to spare takes it, which is a result too.
         "traffic-spike" => &["requests failed.", "requests succeeded"],
-        "cpu-throttled" => &["have failed so far", "requests failed.", "requests succeeded"],
+        // Only the lab has to be slowed down, which `break_and_repair` checks.
+        "cpu-throttled" => {
+            &["have failed so far", "requests failed.", "requests succeeded", "had no effect"]
+        }
         "claim-pending" => &["unbound immediate PersistentVolumeClaims"],
         "volume-full" => &["No space left on device"],
         "emptydir-lost" => &["No such file or directory"],
-        "claim-deleted" => &["has its old volume deleted"],
+        "claim-deleted" => &["loses its old volume"],
         "quota-full" | "quota-blocks-rollout" => &["exceeded quota"],
         "master-down" | "leader-cut-off" | "quorum-lost" => &["rejected writes"],
         "no-scheduler" => &["No scheduler was active"],

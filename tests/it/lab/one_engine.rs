@@ -85,7 +85,7 @@ fn break_reports_the_figures_of_the_same_entry_under_run() {
 #[test]
 fn a_pasted_suggestion_reproduces_its_column() {
     let names =
-        ["sigterm", "sigterm-ignored", "secret-missing", "drain", "pending", "broken-release"];
+        ["sigterm", "sigterm-ignored", "secret-missing", "drain", "rollout", "broken-release"];
     for name in names.iter().take(sweep(2, names.len())) {
         let spec = format!("duration: 70s\n  timeline: [{{at: 5s, break: {name}}}]");
         let (_, printed) = run(&experiment(&spec), "--suggest");
@@ -107,6 +107,15 @@ fn a_pasted_suggestion_reproduces_its_column() {
             assert_eq!(column["runs"], original["runs"], "{pasted}");
         }
     }
+}
+
+#[slow]
+#[test]
+fn nothing_is_suggested_if_only_a_repair_helps() {
+    let file = experiment("duration: 70s\n  timeline: [{at: 5s, break: pending}]");
+    let (code, printed) = run(&file, "--suggest");
+    assert!(code == 0 && printed.contains("No suggestion helped"), "{printed}");
+    assert!(!printed.contains("spec.variants"), "{printed}");
 }
 
 #[slow]

@@ -226,6 +226,12 @@ fn holds_at_end(seen: &Testimony, clause: &str) -> bool {
             it["ready"] == figure_after(clause, "has ")
                 && it["wanted"] == figure_after(clause, " of ")
         }),
+        [_, "no", "longer", "exists"] => {
+            !seen.ever(&format!("pod/{name}"), seen.since(seen.end), |_| true)
+                && !seen.ever(&format!("workload/{name}"), seen.since(seen.end), |it| {
+                    it["ready"].is_number()
+                })
+        }
         [_, "has", "failed"] => is("workload", &|it| it["failed"] == true),
         [_, "is", "still", state] => is("node", &|it| it[state] == true),
         [_, "is", "still", "cut", "off"] | [_, "has", "no", "kubelet"] | [_, "reports", _] => {
