@@ -1652,7 +1652,7 @@ lab-lost-in-setup = Failed requests during the rollout that set it up: { $lost }
 lab-lost-in-repair = Failed requests during the rollout that repaired it: { $lost }.
 lab-sentence = { $text }.
 lab-stopped = The container took { $time } to stop.
-lab-data-may-have-copies = A { $name } Pod lost its data. The other replicas may have copies, but podlab cannot check that.
+lab-data-may-have-copies = A Pod of { $name } lost its data. The other replicas may have copies, but podlab cannot check that.
 lab-recovered = Recovery took { $time }.
 lab-unharmed = No impact was measured.
 lab-withstood = The application survived the failure.
@@ -1979,12 +1979,12 @@ harm-stuck = { $count ->
     }
 harm-refused = A new { $name } Pod could not be created.
 harm-crashed = { $count ->
-    [one] A { $name } container failed once.
+    [one] One { $name } container failed.
     *[other] { $name } containers failed { $count } times.
     }
 harm-job-failed = Job { $name } failed.
 harm-killed = { $name } was killed with SIGKILL after { $time }.
-harm-failed-stop = A { $name } Pod did not stop as its manifest specifies.
+harm-failed-stop = A Pod of { $name } did not stop as its manifest specifies.
 harm-no-ready-pod = { $name } had no ready Pod for { $time }.
 harm-few-replicas = { $name } had { $ready } of { $wanted } replicas ready for { $time }.
 harm-unreachable = Service { $name } did not answer for { $time }.
@@ -2014,8 +2014,8 @@ brief-command-failed = a command failed
 brief-requests-lost = { $lost } failed
 brief-lasts = not recovered
 brief-recovered = recovered in { $time }
-brief-exit = exited after { $time } (code { $code })
-brief-exit-at-once = exited immediately (code { $code })
+brief-exit = exit after { $time } (code { $code })
+brief-exit-at-once = instant exit (code { $code })
 brief-data-kept = data kept
 brief-nothing-matched = changed nothing
 brief-not-replaced = not replaced
@@ -2025,7 +2025,7 @@ end-several = At the end, { $first }, and { $last }.
 end-separator = {", "}
 end-all-ready = { $count ->
     [0] no workload requests a Pod
-    [one] 1 of 1 Pod is ready
+    [one] the only active Pod is ready
     [2] both Pods are ready
     *[other] all { $count } Pods are ready
     }

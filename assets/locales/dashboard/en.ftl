@@ -212,12 +212,12 @@ dashboard-repaired-total = { $lost ->
 # Pending Pods
 dashboard-pending = Pending for { $time }: { $reason }
 dashboard-pending-cpu = { $fits ->
-    [yes] a { $name } Pod requests { $request } CPU, but no node has that much free
-    *[no] a { $name } Pod requests { $request } CPUs, but the largest node has { $largest }
+    [yes] the { $name } Pod requests { $request } CPU, but no node has that much free
+    *[no] the { $name } Pod requests { $request } CPUs, but the largest node has { $largest }
     }
 dashboard-pending-memory = { $fits ->
-    [yes] a { $name } Pod requests { $request } of memory, but no node has that much free
-    *[no] a { $name } Pod requests { $request } of memory, but the largest node has { $largest }
+    [yes] the { $name } Pod requests { $request } of memory, but no node has that much free
+    *[no] the { $name } Pod requests { $request } of memory, but the largest node has { $largest }
     }
 
 # Failing Pods

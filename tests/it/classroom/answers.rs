@@ -56,7 +56,7 @@ fn the_teacher_sees_where_a_failure_has_happened_and_why_it_could_not_elsewhere(
 #[test]
 fn a_seat_answers_with_the_requests_that_its_lab_has_counted() {
     let mut room = Room::with(&["harden"]);
-    let ada = room.join_in_second_lesson("Ada", "Six failures");
+    let ada = room.join_in_second_lesson("Ada", "six failures");
     room.does(TEACHER, "", "Ada .*harden");
     room.does(TEACHER, "x 'sigterm' enter", "Sent: ");
     room.does(ada, "", "The teacher did this");

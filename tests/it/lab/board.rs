@@ -72,7 +72,7 @@ fn dodging_the_failures_earns_nothing() {
         ),
         (&["kubectl delete service web"], "service/web is required but missing"),
         (&["kubectl scale deploy worker --replicas=0"], "deployment/worker has fewer replicas"),
-        (&["kubectl set image deploy/web web=nginx"], "`web` has to keep its one container"),
+        (&["kubectl set image deploy/web web=nginx"], "`web` must keep its single container"),
         (&["fault StopComponent kube-controller-manager"], "Already broken"),
     ];
 

@@ -92,7 +92,7 @@ fn the_experiment_of_the_readme_fails_only_its_expectation() {
     let readme = include_str!("../../../README.md");
     let folder = folder_with("shop.yaml", example(readme, "```yaml\n# shop.yaml\n"));
     let (code, output) = podlab(folder.path(), "run shop.yaml");
-    let marks = ["✘ Expected requestsLost", "true at 0:30"];
+    let marks = ["✘ Expectation failed: requestsLost", "true at 0:30"];
     assert!(code == 1 && marks.iter().all(|mark| output.contains(mark)), "{output}");
 }
 

@@ -44,7 +44,7 @@ fn nothing_is_told_that_a_later_failure_has_prevented() {
 #[test]
 fn a_command_is_shown_with_its_output_whether_or_not_it_fails_or_has_an_expectation() {
     tells(&case("expect-hides-output"), 1, &["0:30", "/data/f hi", "0:50", "2 of 3 expectations"]);
-    tells(&case("file-check-is-mangled"), 0, &["killed by SIGKILL", "exit code 2"]);
+    tells(&case("file-check-is-mangled"), 0, &["gets SIGKILL", "exit code 2"]);
     assert!(run(&case("file-check-is-mangled"), "").1.contains("directory\n        /data/f\n"));
     tells(&case("logs-f-is-empty"), 0, &["Z started", "Z got SIGTERM", "Z cleanup done"]);
 }

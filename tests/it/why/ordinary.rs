@@ -219,7 +219,7 @@ EOF",
         script: "kubectl create quota q --hard=pods=3; sleep 2; kubectl set image deploy/web web=nginx:1.27",
         seconds: 20,
         question: "deploy/web",
-        words: &["it limits pods to 3"],
+        words: &["limits pods to 3"],
     },
     Broken {
         what: "a Job whose script has a syntax error",

@@ -101,7 +101,7 @@ fn a_removed_version_is_told_from_an_unknown_kind() {
     assert_snapshot!(lab.why_refused(&format!("echo '{{apiVersion: batch/v1beta1, kind: CronJob, {create}")), @r#"
     Unwell
     command: The API refused "kubectl apply -f -".
-    command: The manifest has a CronJob in batch/v1beta1. This cluster serves it in batch/v1.
+    command: The manifest uses batch/v1beta1 for the CronJob. This cluster serves it in batch/v1.
     remedy: Write apiVersion: batch/v1. Its fields may differ.
     "#);
     assert_snapshot!(lab.why_refused(&format!("echo '{{apiVersion: x.io/v1, kind: Thing, {create}")), @r#"
