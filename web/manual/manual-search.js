@@ -9,11 +9,18 @@ const LEAD_CHARS = 40;
 
 /** @typedef {{file: string, page: string, id: string, heading: string, text: string}} Section the first of a page has no heading */
 
-/** @type {Section[] | undefined} */
-let sections;
+/** @type {Promise<Section[]> | undefined} */
+let download;
 
-export async function loadSections() {
-  return (sections ??= await (await fetch("manual-sections.json")).json());
+/** All callers share one download: a second one would finish later, redraw the results and remove the focus from them. */
+export function loadSections() {
+  download ??= fetch("manual-sections.json")
+    .then((response) => response.json())
+    .catch((error) => {
+      download = undefined;
+      throw error;
+    });
+  return download;
 }
 
 /** Matches any of the texts, wherever it begins a word, so that a result is there before the word is finished. */
@@ -31,7 +38,7 @@ function score({ page, heading, text }, term) {
 }
 
 /** @returns {Section[]} those with all the words, the best first */
-function find(words) {
+function find(sections, words) {
   const terms = words.map((word) => pattern(word));
   const phrase = pattern(words.join(" "));
   // The changelog names everything and explains little.
@@ -69,12 +76,13 @@ export function setUpSearch(dialog, opener) {
   const [input, closer, status, list] = ["input", "button", "[role=status]", "ol"].map((selector) => dialog.querySelector(selector));
 
   async function update() {
-    if (!(await loadSections().catch(console.warn))) {
+    const sections = await loadSections().catch(console.warn);
+    if (!sections) {
       status.textContent = "The search could not be loaded. Check the connection and type again.";
       return;
     }
     const words = input.value.match(/\S+/g);
-    const found = words ? find(words) : [];
+    const found = words ? find(sections, words) : [];
     status.textContent = words ? summary(found.length) : "Type a word, a command or a flag.";
     list.replaceChildren(...found.slice(0, RESULTS_MAX).map((section) => result(section, words)));
     list.scrollTop = 0;

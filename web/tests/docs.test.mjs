@@ -92,6 +92,23 @@ test("the manual is read and searched with the keyboard alone", () =>
     assert.equal(await results(page).first().locator("mark").first().innerText(), "--export");
   }));
 
+test("words that are typed while the search loads share one download", () =>
+  visit(COMPUTER, async ({ page, faults, url, press }) => {
+    let finishTyping;
+    const typed = new Promise((resolve) => (finishTyping = resolve));
+    faults.set("manual-sections.json", (response) => typed.then(() => response.end(files.get("manual-sections.json"))));
+    let downloads = 0;
+    page.on("request", (request) => request.url().endsWith("manual-sections.json") && downloads++);
+
+    await page.goto(`${url}docs.html`);
+    await press("Control+k");
+    await page.keyboard.type("rewind fork");
+    finishTyping();
+
+    await results(page).first().getByText("Time, rewind and fork").waitFor();
+    assert.equal(downloads, 1);
+  }));
+
 test("a search that could not be loaded says so, and tries again", () =>
   visit(COMPUTER, async ({ page, faults, problems, url, press }) => {
     faults.set("manual-sections.json", (response) => response.writeHead(503).end());
