@@ -233,6 +233,10 @@ fn a_wrong_guess_leads_to_the_right_command() {
         "
 $ pending-cpu -> 2
 podlab play pending-cpu
+$ play pendng -> 2
+podlab play pending
+$ run sigtrem -> 2
+did you mean sigterm?
 $ version -> 2
 podlab --version
 $ get pods -> 2

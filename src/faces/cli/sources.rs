@@ -11,6 +11,7 @@ use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::catch_up::CatchUp;
 use podlab_scenario::course::Course;
 use podlab_scenario::experiment::is_stepless;
+use podlab_scenario::failure::built_in;
 use podlab_scenario::incident::{self, IncidentName, LEVEL_MAX, Topic};
 use podlab_scenario::load::LoadError;
 use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, course, lint, lint_in, load_in};
@@ -105,8 +106,13 @@ fn no_scenario(name: &str) -> Failure {
         return no_incident(name);
     }
 
-    let close = suggest::closest(name, Course::get().lessons().chain(catalog::experiment_names()));
-    let hint = match (guesses::for_failure(name), close) {
+    let scenarios = Course::get().lessons().chain(catalog::experiment_names());
+    let failures = built_in().iter().map(|failure| failure.name.as_str());
+    let close = suggest::closest(name, scenarios.chain(failures));
+
+    // Not every command accepts a failure, so such a suggestion includes its commands.
+    let close_failure = close.filter(|close| catalog::text_of(close).is_none());
+    let hint = match (guesses::for_failure(close_failure.unwrap_or(name)), close) {
         (Some(steps), _) => format!("did you mean:{steps}"),
         (None, Some(close)) => format!("did you mean {close}?"),
         (None, None) => "`podlab list` shows them all".to_owned(),
