@@ -165,6 +165,9 @@ dashboard-fact-probe = { $probe ->
     *[no] no readiness probe
     }
 dashboard-fact-requests = requests { $cpu } CPU, { $memory }
+dashboard-fact-cpu-request = CPU request { $cpu }
+dashboard-fact-memory-request = memory request { $memory }
+dashboard-fact-no-requests = no resource requests
 dashboard-fact-ready = { $ready } of { $wanted } replicas ready
 dashboard-fact-image = image { $image }
 dashboard-fact-selector = selector { $selector }

@@ -149,6 +149,9 @@ dashboard-fact-probe = { $probe ->
     *[no] 没有就绪探针
     }
 dashboard-fact-requests = 请求 { $cpu } CPU、{ $memory }
+dashboard-fact-cpu-request = 请求 { $cpu } CPU
+dashboard-fact-memory-request = 请求 { $memory } 内存
+dashboard-fact-no-requests = 没有资源请求
 dashboard-fact-ready = { $wanted } 个副本有 { $ready } 个就绪
 dashboard-fact-image = 镜像 { $image }
 dashboard-fact-selector = 选择器 { $selector }

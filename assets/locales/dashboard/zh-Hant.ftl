@@ -149,6 +149,9 @@ dashboard-fact-probe = { $probe ->
     *[no] 沒有就緒探測
     }
 dashboard-fact-requests = 請求 { $cpu } CPU、{ $memory }
+dashboard-fact-cpu-request = 請求 { $cpu } CPU
+dashboard-fact-memory-request = 請求 { $memory } 記憶體
+dashboard-fact-no-requests = 沒有資源請求
 dashboard-fact-ready = { $wanted } 個副本有 { $ready } 個就緒
 dashboard-fact-image = 映像檔 { $image }
 dashboard-fact-selector = 選擇器 { $selector }

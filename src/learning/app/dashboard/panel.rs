@@ -88,13 +88,19 @@ fn of_pod(scene: &Scene<'_>, key: &ObjectKey) -> Option<Vec<String>> {
         .any(|it| it.lifecycle.as_ref().is_some_and(|it| it.pre_stop.is_some()));
     let grace = spec.termination_grace_period_seconds.unwrap_or(GRACE_SECONDS).to_string();
     let has_probe = spec.containers.iter().any(|container| container.readiness_probe.is_some());
+    let requests_id = match (card.cpu_request, card.memory_request) {
+        (0, 0) => "dashboard-fact-no-requests",
+        (_, 0) => "dashboard-fact-cpu-request",
+        (0, _) => "dashboard-fact-memory-request",
+        _ => "dashboard-fact-requests",
+    };
 
     Some(vec![
         place,
         context.sentence("dashboard-fact-grace", &[("seconds", &grace), ("hook", flag(has_hook))]),
         context.sentence("dashboard-fact-probe", &[("probe", flag(has_probe))]),
         context.sentence(
-            "dashboard-fact-requests",
+            requests_id,
             &[("cpu", &cores(card.cpu_request)), ("memory", &memory(card.memory_request))],
         ),
     ])
