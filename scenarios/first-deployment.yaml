@@ -813,6 +813,21 @@ spec:
       en: You applied a file with another Deployment's name in `metadata.name`, so you updated that Deployment. Reapply its manifest, and check the name in yours.
       zh-Hant: 你套用的檔案在 `metadata.name` 寫了另一個 Deployment 的名稱，所以更新到的是那個 Deployment。請重新套用它的清單檔案，並檢查你檔案裡的名稱。
       zh-Hans: 你应用的文件在 `metadata.name` 写了另一个 Deployment 的名称，所以更新的是那个 Deployment。请重新应用它的清单，并检查你文件里的名称。
+  - name: wrong-stock-selector
+    run:
+    - kubectl delete pod shop
+    - kubectl apply -f shop.yaml
+    - wait-goal 12s
+    - "sed -i 's/replicas: 1/replicas: 3/' shop.yaml"
+    - kubectl apply -f shop.yaml
+    - wait-goal 12s
+    - "sed -i 's/replicas: ___/replicas: 2/; s/app: ___/app: stocks/' stock.yaml"
+    - kubectl apply -f stock.yaml
+    detect: get('Deployment', 'default', 'stock').spec.selector.matchLabels['app'] != 'stock'
+    because:
+      en: "The Deployment in the cluster doesn't select `app: stock`. A Deployment's selector can't be changed, so run `kubectl delete deployment stock` before you apply the corrected file."
+      zh-Hant: "叢集裡的 Deployment 選的不是 `app: stock`。Deployment 的選擇器不能修改，所以套用改好的檔案之前，請先執行 `kubectl delete deployment stock`。"
+      zh-Hans: "集群里的 Deployment 选的不是 `app: stock`。Deployment 的选择器不能修改，所以应用改好的文件之前，请先运行 `kubectl delete deployment stock`。"
   debrief:
     en: |
       - A **Deployment** keeps a specified number of **replicas** running, all created from one template.

@@ -212,6 +212,17 @@ spec:
       en: That frees CPU, but only by stopping a working Pod. No `reports` Pod needs 1500m. Lower a request instead.
       zh-Hant: 空間是有了，卻停掉了一個正在工作的 Pod。它們都用不到 1500m，請改為調低資源請求。
       zh-Hans: 空间是有了，却停掉了一个正在工作的 Pod。它们都用不到 1500m，请改为调低资源请求。
+  - name: still-too-large
+    run:
+    - kubectl set resources deployment web --requests=cpu=600m
+    detect: >-
+      pods('default', 'app=web').exists(p, p.node == '' && !p.deleting && p.requests.cpu != 1000) &&
+      !pods('default', 'app=web').exists(p, p.requests.cpu <= 500) &&
+      pods('default', 'app=reports').filter(p, p.node != '' && p.requests.cpu == 1500).size() == 3
+    because:
+      en: The new request doesn't fit either. Each node has 2 CPUs (2000m), and a `reports` Pod reserves 1500m of them.
+      zh-Hant: 新的請求量還是放不下。每個節點有 2 個 CPU（2000m），其中 1500m 已被一個 `reports` Pod 保留。
+      zh-Hans: 新的请求量还是放不下。每个节点有 2 个 CPU（2000m），其中 1500m 已被一个 `reports` Pod 预留。
   debrief:
     en: |
       - A **request** reserves resources. The scheduler counts requests, not actual usage.

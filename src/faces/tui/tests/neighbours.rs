@@ -84,7 +84,8 @@ fn assert_variations(lesson: &str, cases: &[(&str, &str, End)]) {
 
 #[test]
 fn each_request_for_web_passes_or_is_explained() {
-    let cases = [("500m", Solved), ("501m", Part(1)), ("0", Part(4))];
+    let too_large = Mistake("still-too-large");
+    let cases = [("500m", Solved), ("501m", too_large), ("2", too_large), ("0", Part(4))];
     assert_ends("pending-cpu", &[], "kubectl set resources deploy web --requests=cpu={}", &cases);
 }
 
@@ -138,7 +139,7 @@ fn variations_of_the_first_deployment() {
     let cases = [
         ("replicas: 3", "replicas: 2", Part(0)),
         ("replicas: 3", "replicas: 4", Part(0)),
-        ("app: stock", "app: stocks", Part(1)),
+        ("app: stock", "app: stocks", Mistake("wrong-stock-selector")),
     ];
     assert_variations("first-deployment", &cases);
 }
