@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use super::{Release, V0_6, V0_7};
+use super::{Release, V0_6, V0_7, V0_8};
 use crate::harness::{Terminal, podlab, slow};
 
 /// Runs a sample that has to exit with 0, and returns its failures.
@@ -31,7 +31,7 @@ fn the_shipped_experiments_still_meet_their_expectations() {
         "pending-pod",
         "pod-shutdown",
     ] {
-        for release in [V0_6, V0_7] {
+        for release in [V0_6, V0_7, V0_8] {
             assert!(
                 !failures_of(release, &format!("experiments/{name}.yaml")).is_empty(),
                 "{name}"
@@ -44,7 +44,7 @@ fn the_shipped_experiments_still_meet_their_expectations() {
 #[test]
 fn a_saved_run_has_its_failure_and_its_protection() {
     // The protection is a preStop sleep of this length.
-    for (release, seconds) in [(V0_6, 7), (V0_7, 10)] {
+    for (release, seconds) in [(V0_6, 7), (V0_7, 10), (V0_8, 10)] {
         let failures = failures_of(release, "sigterm-1.yaml");
 
         assert_eq!(failures.len(), 1);
@@ -90,4 +90,36 @@ fn an_experiment_continues_with_the_text_that_was_edited_in_the_app() {
         .sees("You are back at 2:09")
         .types("kubectl get deployment web -o jsonpath='replicas={.spec.replicas}'\r")
         .sees("replicas=3");
+}
+
+#[slow]
+#[test]
+fn a_saved_dashboard_session_repeats_its_failures() {
+    let failures = failures_of(V0_8, "lab-1.yaml");
+
+    let names = failures.iter().map(|failure| failure["failure"].as_str().unwrap());
+    assert_eq!(
+        Vec::from_iter(names.filter(|name| !name.starts_with("kubectl"))),
+        ["sigterm", "sigterm", "crash", "node-down", "master-down", "wrong-port"]
+    );
+}
+
+#[slow]
+#[test]
+fn the_dashboard_continues_with_its_changes_and_its_unrepaired_failures() {
+    // The keys were: `1` and `9` on a Pod, a crash, then node-2 and master-2 off and a wrong port,
+    // `0` for the port, `+`, and a typed command.
+    let data = V0_8.data_folder("lab-1");
+    let mut terminal = Terminal::start(data.path(), "play lab");
+    terminal.sees("You are back at 3:28").types("0").sees("NodeUp master-2");
+
+    for (arguments, expected) in [
+        ("deployment web -o jsonpath='sleep={..sleep.seconds}'", "sleep=10"),
+        ("deployment web -o jsonpath='wanted={.spec.replicas}'", "wanted=3"),
+        ("service web -o jsonpath='target={..targetPort}'", "target=8080"),
+        ("configmap typed -o name", "configmap/typed"),
+        ("node node-2 -o jsonpath='taints={..taints[0].key}'", "taints=node.kubernetes.io/unreach"),
+    ] {
+        terminal.types(&format!("kubectl get {arguments}\r")).sees(expected);
+    }
 }

@@ -116,8 +116,28 @@ const V0_7: Release = Release {
     at_the_seat: ("get configmap watched -o name", "configmap/watched\n"),
 };
 
+const V0_8: Release = Release {
+    commit: "b96d27fea",
+    attempts: 6,
+    inputs: &[
+        "\"podlab-break\"",
+        "\"podlab-protect\"",
+        "\"podlab-undo-all\"",
+        "\"podlab-command\"",
+        "configmap typed\r",
+        "check\r",
+        "lesson: hand in",
+    ],
+    class_code: "5VTBWT",
+    // The teacher's failure has asked for five CPUs.
+    at_the_seat: (
+        "get pod --field-selector status.phase=Pending -o jsonpath='cpu={..requests.cpu}'",
+        "cpu=5",
+    ),
+};
+
 /// 0.1 had neither attempts nor classes.
-const RELEASES: [Release; 6] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7];
+const RELEASES: [Release; 7] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -229,6 +249,7 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
         (V0_5, "hello-pod-1", "1:25"),
         (V0_6, "hello-pod-1", "0:40"),
         (V0_7, "hello-pod-1", "4:31"),
+        (V0_8, "hello-pod-1", "2:13"),
     ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
