@@ -48,6 +48,8 @@ mod fetch;
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
 /// Exams with hosts and questions, their results and drills.
+#[cfg(unix)]
+mod finding_files;
 mod full_exam;
 /// `podlab fuzz`, and some of its seeds.
 mod fuzz;

@@ -9,9 +9,9 @@ use podlab_scenario::{Folder, Scenario};
 use podlab_tui::App;
 
 use super::disk_folder::{self, Visits};
+use super::disk_search;
 use super::failure::{Failure, warn};
 use super::files::folder_of;
-use super::sources;
 
 /// The course that a path names, by its folder or by its file.
 pub(super) fn at(path: &Path) -> Option<Folder> {
@@ -32,7 +32,7 @@ pub(super) fn all_in(paths: &[PathBuf]) -> Result<Vec<Folder>, Failure> {
     let mut files = Vec::new();
     for path in paths {
         if path.is_dir() {
-            sources::search(path, &["yaml"], &mut files)?;
+            files.extend(disk_search::files(path, &["yaml"])?);
         } else {
             files.push(path.clone());
         }

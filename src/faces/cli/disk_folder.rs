@@ -13,7 +13,7 @@ use podlab_scenario::Folder;
 use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
 
 use super::failure::Failure;
-use super::files::read_file;
+use super::files::{broken_link, read_file};
 
 /// # Errors
 /// When there is no folder at that path.
@@ -23,11 +23,37 @@ pub fn open(path: &Path) -> Result<Folder, Failure> {
 
 /// Like [`open()`]; what is looked at through the folder is noted in `visits`.
 pub(super) fn open_with(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
+    open_disk(path, visits, BrokenLinks::Ignored)
+}
+
+/// Like [`open_with`], for a search that reports the manifests that it cannot read.
+pub(super) fn open_for_manifests(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
+    open_disk(path, visits, BrokenLinks::ManifestsListed)
+}
+
+fn open_disk(
+    path: &Path,
+    visits: Option<Visits>,
+    broken_links: BrokenLinks,
+) -> Result<Folder, Failure> {
     let name = path.display().to_string();
     let root = path.canonicalize().ok().filter(|root| root.is_dir());
     let problem = if path.is_file() { "it is a file, not a folder" } else { "no such folder" };
     let root = root.ok_or_else(|| Failure::input(format!("{name}: {problem}")))?;
-    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(Disk { root, visits })))
+    let disk = Disk { root, visits, broken_links };
+    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(disk)))
+}
+
+/// Whether `path` is a link to a folder that the way from `top` to it has already passed, or to one
+/// above such a folder. Following it would never end.
+pub(super) fn leads_back(top: &Path, path: &Path) -> bool {
+    if !path.is_symlink() {
+        return false;
+    }
+    let Ok(target) = path.canonicalize() else { return false };
+
+    let mut passed = path.ancestors().skip(1).take_while(|folder| folder.starts_with(top));
+    passed.any(|folder| folder.canonicalize().is_ok_and(|real| real.starts_with(&target)))
 }
 
 /// The paths that were looked at, each as it was at the first time.
@@ -68,6 +94,14 @@ struct Disk {
     /// Without links.
     root: PathBuf,
     visits: Option<Visits>,
+    broken_links: BrokenLinks,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum BrokenLinks {
+    Ignored,
+    /// Those with the name of a manifest count as files that cannot be read.
+    ManifestsListed,
 }
 
 impl Disk {
@@ -76,6 +110,13 @@ impl Disk {
         let path = self.root.join(path);
         if let Some(visits) = &self.visits {
             visits.note(&path);
+        }
+
+        if self.broken_links == BrokenLinks::ManifestsListed
+            && is_named_as_manifest(&path)
+            && let Some(error) = broken_link(&path)
+        {
+            return Err(FolderProblem::Unreadable(error.to_string()));
         }
 
         let real = path.canonicalize().map_err(problem)?;
@@ -100,7 +141,8 @@ impl FileStore for Disk {
         for entry in fs::read_dir(&folder).map_err(problem)? {
             let name = entry.map_err(problem)?.file_name().to_string_lossy().into_owned();
             let inner = podlab_scenario::folder::join(path, &name);
-            let is_loop = self.resolve(&inner).is_ok_and(|real| folder.starts_with(real));
+            let is_loop =
+                leads_back(&self.root, &self.root.join(&inner)) && self.resolve(&inner).is_ok();
 
             if !is_loop && let Some(kind) = self.kind(&inner) {
                 entries.push(FolderEntry { name, kind });
@@ -121,6 +163,12 @@ impl FileStore for Disk {
         }
         read_file(&real).map_err(problem)
     }
+}
+
+/// Hidden files do not count, since Emacs locks `NAME` with a broken link `.#NAME`.
+fn is_named_as_manifest(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    !name.starts_with('.') && [".yaml", ".yml", ".json"].iter().any(|end| name.ends_with(end))
 }
 
 fn problem(error: io::Error) -> FolderProblem {

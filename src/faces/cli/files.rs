@@ -34,11 +34,21 @@ pub(super) fn read_bytes(path: &Path) -> anyhow::Result<Vec<u8>> {
 }
 
 pub(super) fn read_file(path: &Path) -> io::Result<Vec<u8>> {
-    let file = File::open(path)?;
+    let file = File::open(path).map_err(|error| broken_link(path).unwrap_or(error))?;
     if file.metadata()?.len() > DOCUMENT_BYTES as u64 {
         return Err(too_large());
     }
     read_bounded(file)
+}
+
+/// `None` unless the path is a link to something that does not exist.
+pub(super) fn broken_link(path: &Path) -> Option<io::Error> {
+    let target = path.read_link().ok()?;
+    let is_broken = path.metadata().is_err_and(|error| error.kind() == ErrorKind::NotFound);
+    is_broken.then(|| {
+        let message = format!("it is a link to {}, which does not exist", target.display());
+        io::Error::new(ErrorKind::NotFound, message)
+    })
 }
 
 /// Pipes and devices do not tell their size, and may have no end.

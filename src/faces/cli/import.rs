@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use podlab_import::{Dump, Import, Purpose, Values};
+use podlab_scenario::walk;
 
-use super::failure::Failure;
-use super::files::{STDIN, read_stdin_text, read_text};
+use super::failure::{Failure, warn};
+use super::files::{STDIN, broken_link, read_stdin_text, read_text};
 use super::{disk_folder, import_context};
 
 /// So many lines of each list of the report are printed.
@@ -82,6 +83,9 @@ impl Origin {
         let mut dump = Dump::default();
         for source in &self.from {
             self.read(source, &mut dump)?;
+            if source.is_dir() && source != "-" {
+                warn_of_broken_links(source)?;
+            }
         }
         if !self.namespace.is_empty() {
             dump.keep_namespaces(&self.namespace);
@@ -109,4 +113,15 @@ impl Origin {
         };
         read.map_err(Failure::input)
     }
+}
+
+/// The import itself does not see them, so that one does not stop a kustomization from being built.
+fn warn_of_broken_links(source: &Path) -> Result<(), Failure> {
+    let folder = disk_folder::open_for_manifests(source, None)?;
+    for path in walk::files(&folder, String::new()).map_err(Failure::input)? {
+        if let Some(error) = broken_link(&source.join(&path)) {
+            warn(format_args!("{}: {error}", folder.display(&path)));
+        }
+    }
+    Ok(())
 }

@@ -23,6 +23,7 @@ mod console;
 mod course_folder;
 mod crash_notes;
 pub mod disk_folder;
+mod disk_search;
 pub mod environment;
 mod escaping_writer;
 pub mod event_loop;

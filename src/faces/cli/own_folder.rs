@@ -87,7 +87,7 @@ impl DiskFolder {
 }
 
 fn read(path: &Path, selection: &Selection, visits: &Visits) -> Result<OwnFiles, Failure> {
-    let folder = disk_folder::open_with(path, Some(visits.clone()))?;
+    let folder = disk_folder::open_for_manifests(path, Some(visits.clone()))?;
     let Selection::WithManifestsOf(part) = selection else {
         let inherited = git_rules::inherited(&path.canonicalize()?, visits)?;
         return own_files::read_with(&folder, inherited).map_err(Failure::input);

@@ -65,8 +65,8 @@ impl Repository {
         let mut root = path.to_owned();
         let mut part = String::new();
         for _ in 0..=LEVELS_UP_MAX {
-            let manifests =
-                as_written::read(&disk_folder::open(&root)?, &part).map_err(Failure::input)?;
+            let folder = disk_folder::open_for_manifests(&root, None)?;
+            let manifests = as_written::read(&folder, &part).map_err(Failure::input)?;
             let real = root.canonicalize()?;
 
             if manifests.leads_out

@@ -1,6 +1,5 @@
 //! Where scenarios come from: by name from the binary, by path from the disk.
 
-use std::fs;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -21,7 +20,7 @@ use super::environment;
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes, read_text};
 use super::next_steps::NextSteps;
-use super::{course_folder, guesses, killercoda, mistakes};
+use super::{course_folder, disk_search, guesses, killercoda, mistakes};
 
 /// The scenario of that name, or in that file. It has its full size, unless `PODLAB_SIZE` is small.
 ///
@@ -355,7 +354,8 @@ pub(super) fn offers_lessons(path: &Path) -> bool {
         return path.exists();
     }
 
-    let may_be_lesson = |file: &PathBuf| read_bytes(file).map_or(true, |bytes| is_lesson(&bytes));
+    // A file that cannot be read is reported with the folder's manifests.
+    let may_be_lesson = |file: &PathBuf| read_bytes(file).is_ok_and(|bytes| is_lesson(&bytes));
     course_folder::at(path).is_some()
         || killercoda::convert(path).is_ok_and(|converted| !converted.is_empty())
         || files(&[path.to_owned()]).is_ok_and(|found| found.iter().any(may_be_lesson))
@@ -377,7 +377,7 @@ pub(super) fn files_ending_in(
     for path in paths {
         if path.is_dir() {
             let before = found.len();
-            search(path, extensions, &mut found)?;
+            found.extend(disk_search::files(path, extensions)?);
             if found.len() == before {
                 return Err(Failure::input(format!(
                     "{}: it contains no .{} file",
@@ -392,32 +392,4 @@ pub(super) fn files_ending_in(
         }
     }
     Ok(found)
-}
-
-pub(super) fn search(
-    folder: &Path,
-    extensions: &[&str],
-    found: &mut Vec<PathBuf>,
-) -> Result<(), Failure> {
-    let mut entries = fs::read_dir(folder)?
-        .map(|entry| Ok(entry?.path()))
-        .collect::<Result<Vec<_>, std::io::Error>>()?;
-
-    // In an archive, macOS puts a file `._NAME` with its attributes beside each file.
-    entries.retain(|path| {
-        !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
-    });
-    entries.stable_sort();
-
-    for path in entries {
-        if path.is_dir() {
-            search(&path, extensions, found)?;
-        } else if path
-            .extension()
-            .is_some_and(|extension| extensions.iter().any(|wanted| extension == *wanted))
-        {
-            found.push(path);
-        }
-    }
-    Ok(())
 }

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use podlab_model::{Kind, Object, removed_api, version::Version, yaml};
-use podlab_scenario::{Folder, bundle};
+use podlab_scenario::{Folder, bundle, walk};
 
 use crate::dump::{Dump, Key, built_in_kind, group_of};
 use crate::json::{self, text};
@@ -46,7 +46,8 @@ impl Dump {
     /// # Errors
     /// When the folder cannot be listed, or a kustomization or chart in it cannot be built.
     pub fn read_folder(&mut self, folder: &Folder) -> Result<(), ImportError> {
-        let paths = folder.files().map_err(|error| ImportError::Unreadable(error.to_string()))?;
+        let paths = walk::files(folder, String::new())
+            .map_err(|error| ImportError::Unreadable(error.to_string()))?;
 
         let built: Vec<&str> = paths.iter().filter_map(|path| folder_to_build(path)).collect();
 

@@ -246,7 +246,7 @@ pub fn normalize(path: &str) -> Option<String> {
 }
 
 /// In an archive, macOS puts a file `._NAME` with its attributes beside each file.
-fn is_clutter(name: &str) -> bool {
+pub(crate) fn is_clutter(name: &str) -> bool {
     matches!(name, ".git" | ".DS_Store" | "__MACOSX") || name.starts_with("._")
 }
 

@@ -93,6 +93,7 @@ pub mod typed_solution;
 mod unmet;
 pub mod variant;
 pub mod waiver;
+pub mod walk;
 pub mod words;
 
 pub use bundle::bundle;

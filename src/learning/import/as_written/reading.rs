@@ -6,10 +6,11 @@ use serde_json::Value;
 
 use podlab_engine::SortedSet;
 use podlab_kubectl::workspace::{self, Reading};
-use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
+use podlab_model::limits::BUNDLE_BYTES;
 use podlab_scenario::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
 use podlab_scenario::own_files::Files;
 use podlab_scenario::own_files::gitignore::{self, Rules};
+use podlab_scenario::walk::{Listing, Walk};
 
 use super::object::{decoded, documents, is_for_kubectl};
 use crate::json::{self, text};
@@ -17,7 +18,7 @@ use crate::read::{KUSTOMIZATION_FILES, is_manifest};
 
 pub(super) const CHART_FILE: &str = "Chart.yaml";
 /// The manifests in these are other people's, or broken on purpose.
-const FOREIGN_FOLDERS: [&str; 4] = ["node_modules", "vendor", "testdata", "fixtures"];
+const FOREIGN_FOLDERS: [&str; 3] = ["vendor", "testdata", "fixtures"];
 /// An ignored folder is searched if its path has one of these. It may hold the Secrets, or have the
 /// name of a program that is ignored.
 const WORDS_OF_DEPLOYING: [&str; 7] =
@@ -73,11 +74,9 @@ pub fn read(folder: &Folder, part: &str) -> Result<Manifests, FolderError> {
 impl Reader<'_> {
     fn search(&mut self, part: &str) -> Result<(), FolderError> {
         let folder = self.folder;
-        let mut unread = vec![(part.to_owned(), Rules::default())];
+        let mut walk = Walk::new(folder, part.to_owned(), Rules::default());
 
-        for _ in 0..FOLDER_ENTRIES {
-            let Some((parent, mut rules)) = unread.pop() else { return Ok(()) };
-            let Some(entries) = self.noted(folder.entries(&parent)) else { continue };
+        while let Some(Listing { path: parent, entries, state: mut rules }) = walk.next_folder()? {
             let has = |name| entries.iter().any(|entry| entry.name == name);
             if has(CHART_FILE) {
                 self.manifests.found.insert(folder::join(&parent, CHART_FILE));
@@ -87,14 +86,14 @@ impl Reader<'_> {
                 rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
             }
 
-            for entry in &entries {
+            for entry in entries {
                 let name = entry.name.as_str();
-                let path = folder::join(&parent, name);
+                let path = entry.path;
                 if entry.kind == EntryKind::Folder {
                     let is_wanted =
                         || WORDS_OF_DEPLOYING.iter().any(|it| path.to_lowercase().contains(it));
                     if is_searched(name) && (!rules.ignore(name, entry.kind) || is_wanted()) {
-                        unread.push((path, rules.inside(name)));
+                        walk.enter(path, rules.inside(name));
                     }
                 } else if is_kustomization(name)
                     || is_manifest(name)
@@ -104,7 +103,9 @@ impl Reader<'_> {
                 }
             }
         }
-        Err(FolderError { path: folder.display(part), problem: FolderProblem::TooManyEntries })
+
+        self.manifests.unreadable.append(&mut walk.unreadable);
+        Ok(())
     }
 
     /// Returns whether the file is new.

@@ -14,6 +14,7 @@ use crate::folder;
 use crate::load;
 use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, Resource, SourceText};
+use crate::walk;
 
 /// In a folder these kinds come first, since others are refused or fail without them.
 const FIRST_KINDS: &str = "Namespace CustomResourceDefinition PriorityClass RuntimeClass \
@@ -227,7 +228,8 @@ impl Bundler<'_> {
     /// Without what is hidden, and without the bases of the kustomizations among them.
     fn parts(&mut self, named: &Named<'_>) -> Result<Vec<Part>, LoadFailure> {
         let mut parts = Vec::new();
-        for path in self.list(named)? {
+        let paths = walk::files(named.folder, named.path.clone());
+        for path in paths.map_err(|error| self.unreadable(named, error))? {
             let inner = path[named.path.len()..].trim_start_matches('/');
             if inner.split('/').any(|name| name.starts_with('.')) {
                 continue;

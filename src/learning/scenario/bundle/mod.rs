@@ -29,6 +29,7 @@ use crate::load::{self, LoadError};
 use crate::load_failure::LoadFailure;
 use crate::origins::{Origin, SourceText, items, set_ups};
 use crate::scenario::Scenario;
+use crate::walk;
 
 pub(crate) use manifests::ManifestSource;
 pub(crate) use shared::with_shared;
@@ -65,7 +66,7 @@ pub fn objects_in(folder: &Folder) -> Result<Vec<Value>, LoadError> {
 /// # Errors
 /// When the folder cannot be listed.
 pub fn lesson_paths(folder: &Folder) -> Result<Vec<String>, FolderError> {
-    let mut paths = folder.files()?;
+    let mut paths = walk::files(folder, String::new())?;
     paths.retain(|path| {
         has_extension(path, &["yaml", "yml"]) && folder.bytes(path).is_ok_and(|it| is_lesson(&it))
     });

@@ -1,0 +1,66 @@
+//! Finds scenarios, courses and attempts on the disk.
+//!
+//! Each of these files is opened by its own path. So, unlike in a [`podlab_scenario::Folder`], a
+//! link may lead anywhere, and a name need not be Unicode.
+
+use std::fs;
+use std::io;
+use std::path::{Path, PathBuf};
+
+use podlab_scenario::folder::{EntryKind, FolderError, FolderProblem};
+use podlab_scenario::walk::{self, Entry, Tree};
+
+use super::disk_folder::leads_back;
+use super::failure::Failure;
+
+/// The files with these extensions at any depth in a folder, in the order of their names. Broken
+/// links are included, so that reading them reports the problem.
+pub(super) fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Failure> {
+    let search = Search { top: folder };
+    let mut files = walk::files(&search, folder.to_owned()).map_err(Failure::input)?;
+    files.retain(|path| {
+        path.extension().is_some_and(|found| extensions.iter().any(|wanted| found == *wanted))
+    });
+    Ok(files)
+}
+
+struct Search<'p> {
+    top: &'p Path,
+}
+
+impl Search<'_> {
+    fn entries(&self, folder: &Path) -> io::Result<Vec<Entry<PathBuf>>> {
+        let mut entries = Vec::new();
+        for entry in fs::read_dir(folder)? {
+            let entry = entry?;
+            let path = entry.path();
+            let kind = match path.metadata() {
+                Ok(target) if target.is_dir() => EntryKind::Folder,
+                // Opening a named pipe would wait for a writer.
+                Ok(target) if !target.is_file() => continue,
+                Ok(_) | Err(_) => EntryKind::File,
+            };
+
+            if kind == EntryKind::File || !leads_back(self.top, &path) {
+                let name = entry.file_name().to_string_lossy().into_owned();
+                entries.push(Entry { name, path, kind });
+            }
+        }
+        Ok(entries)
+    }
+}
+
+impl Tree for Search<'_> {
+    type Path = PathBuf;
+
+    fn list(&self, folder: &PathBuf) -> Result<Vec<Entry<PathBuf>>, FolderError> {
+        self.entries(folder).map_err(|error| FolderError {
+            path: self.name_of(folder),
+            problem: FolderProblem::Unreadable(error.to_string()),
+        })
+    }
+
+    fn name_of(&self, path: &PathBuf) -> String {
+        path.display().to_string()
+    }
+}
