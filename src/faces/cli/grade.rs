@@ -174,17 +174,18 @@ fn table(grades: &[Grade]) -> String {
     let mut rows = vec![header.map(str::to_owned)];
     for grade in grades {
         let last = grade.goals.iter().filter_map(|goal| goal.reached_seconds).max();
+        let known = |cell: String| if grade.error.is_some() { "-".to_owned() } else { cell };
         let cells = [
             grade.person.clone(),
             grade.lesson.clone(),
-            points(grade),
+            known(points(grade)),
             last.map_or_else(
                 || "-".to_owned(),
                 |seconds| SimDuration::from_secs(seconds).to_string(),
             ),
-            total(grade, |goal| goal.hints).to_string(),
-            total(grade, |goal| goal.wrong_answers.len()).to_string(),
-            total(grade, |goal| goal.commands.len()).to_string(),
+            known(total(grade, |goal| goal.hints).to_string()),
+            known(total(grade, |goal| goal.wrong_answers.len()).to_string()),
+            known(total(grade, |goal| goal.commands.len()).to_string()),
             grade.remarks(),
         ];
         rows.push(cells.map(|cell| cell.replace(char::is_control, " ")));

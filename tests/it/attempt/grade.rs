@@ -61,4 +61,11 @@ fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
         .unwrap();
     let (code, text) = podlab(folder.path(), "grade endless.jsonl --timeout 300ms");
     assert!(code == 1 && text.contains("the replay took longer than 300ms"), "{text}");
+
+    for format in ["text", "csv", "html"] {
+        let words = format!("grade endless.jsonl --timeout 300ms -o {format}");
+        let (_, text) = podlab(folder.path(), &words);
+        assert!(text.contains("300ms"), "{text}");
+        assert!(!text.contains("0/0") && !text.contains("false,0,0"), "{text}");
+    }
 }

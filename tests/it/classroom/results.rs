@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use podlab::class_server::client::{Address, Client};
 use podlab::class_server::database::Location;
-use podlab::class_server::now;
 use podlab::class_server::replica::Replica;
 use podlab::class_server::results::Grader;
 use podlab::class_server::server::{self, Options};
 use podlab::class_server::tls::Trust;
+use podlab::class_server::{now, pages};
 use podlab::classroom::class::{Class, Settings};
 use podlab::classroom::event::Event;
 use podlab::classroom::handout::ClassLesson;
@@ -256,6 +256,54 @@ fn serve_until_graded(seats: usize, grader: Grader, then: impl AsyncFnOnce(&Clie
             ended = log.run(|error| panic!("{error}")) => panic!("the class has ended: {ended:?}"),
         }
     });
+}
+
+/// The first seat's replay times out, and the others earn their point.
+fn first_times_out(file: &str, header: &str, language: Language) -> Grade {
+    if file.starts_with("seat-00001") {
+        return Grade { error: Some("TIMEOUT".to_owned()), ..Grade::default() };
+    }
+    let text =
+        header.to_owned() + &inputs(&["answer 1", "advance", "kubectl create configmap flag"]);
+    Grade::of(Attempt::parse("seat", &text).unwrap(), language).unwrap()
+}
+
+#[test]
+fn a_replay_that_timed_out_leaves_the_grade_empty_with_its_note() {
+    serve_until_graded(2, first_times_out, async |client| {
+        let get = async |file: &str| {
+            client.expect(&format!("results/RESULTS/{file}"), "", None).await.unwrap()
+        };
+
+        for (file, row) in [
+            ("grades.csv", "\nSeat 0,,,,,,,0,TIMEOUT,\n"),
+            ("people.csv", ",Seat 0,,1,,,,,,,,TIMEOUT,\n"),
+            ("results.csv", "\nSeat 0,,,,,,,,,,,,,,TIMEOUT,"),
+        ] {
+            let text = get(file).await;
+            assert!(text.contains(row), "{file}: {text}");
+        }
+
+        let page = words(&get("").await);
+        assert!(
+            page.contains("Seat 0 TIMEOUT ? ? ? ?") && page.contains("Average 100 %"),
+            "{page}"
+        );
+        let page = words(&get("attempts.html").await);
+        assert!(page.contains("Seat 0 ? TIMEOUT"), "{page}");
+    });
+}
+
+#[test]
+fn an_attempt_that_timed_out_may_be_the_best_unless_another_has_every_point() {
+    let attempt = Grade { person: "Ada".to_owned(), lesson: "flag".to_owned(), ..Grade::default() };
+    let timed_out = Grade { error: Some("TIMEOUT".to_owned()), ..attempt.clone() };
+
+    for (points, row) in [(1, "Ada TIMEOUT ? ? ? ?"), (2, "Ada 2 2/2 100")] {
+        let graded = Grade { points, points_max: 2, ..attempt.clone() };
+        let page = pages::results(&[graded, timed_out.clone()], Language::English);
+        assert!(words(&page).contains(row), "{}", words(&page));
+    }
 }
 
 struct Graders {

@@ -4,7 +4,7 @@ use podlab_engine::Sort;
 use podlab_scenario::Language;
 use podlab_session::grade::{GoalGrade, GoalResult, Grade, recorded_result};
 
-use super::{Words, captions, escaped};
+use super::{UNKNOWN, Words, captions, escaped};
 
 const COLUMNS: [Words; 6] = [
     Words("Name", "姓名", "姓名"),
@@ -40,20 +40,22 @@ fn result_row(grade: &Grade, language: Language) -> String {
     let wrong: Vec<&str> =
         grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
 
+    let known = |cell: String| if grade.error.is_some() { UNKNOWN.to_owned() } else { cell };
+
     let cells = [
         format!("<a href=\"./{}\">{}</a>", escaped(&grade.file), escaped(&grade.person)),
-        points(grade, language),
+        known(points(grade, language)),
         format!(
             "{}<em>{}</em>",
             grade.goals.iter().map(goal_line).collect::<String>(),
             escaped(&grade.remarks())
         ),
-        format!(
+        known(format!(
             "{}/{}",
             total(grade, |goal| goal.questions_right),
             total(grade, |goal| goal.questions)
-        ),
-        total(grade, |goal| goal.hints).to_string(),
+        )),
+        known(total(grade, |goal| goal.hints).to_string()),
         escaped(&wrong.join(", ")),
     ];
     format!("<tr><td>{}</td></tr>\n", cells.join("</td><td>"))
@@ -71,7 +73,7 @@ fn points(grade: &Grade, language: Language) -> String {
 fn goal_line(goal: &GoalGrade) -> String {
     let result = match (goal.reached_seconds, goal.result) {
         (Some(seconds), _) => format!("✔ {}:{:02}", seconds / 60, seconds % 60),
-        (None, GoalResult::Unknown) => "?".to_owned(),
+        (None, GoalResult::Unknown) => UNKNOWN.to_owned(),
         (None, _) => "✘".to_owned(),
     };
     format!("<div><b>{result}</b> {}</div>", escaped(&goal.title))

@@ -15,6 +15,9 @@ use super::report::{Person, Report};
 pub(super) use invitation::cards;
 pub(super) use projector::projector;
 
+/// In place of a result that no replay has established.
+const UNKNOWN: &str = "?";
+
 /// A caption in English, Traditional Chinese and Simplified Chinese.
 struct Words(&'static str, &'static str, &'static str);
 

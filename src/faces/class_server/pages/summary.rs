@@ -4,7 +4,7 @@ use podlab_classroom::weights::Percent;
 use podlab_scenario::Language;
 use podlab_scenario::course::Course;
 
-use super::{Words, captions, escaped, with_code};
+use super::{UNKNOWN, Words, captions, escaped, with_code};
 use crate::report::{Answers, Attendance, Item, ItemKind, Person, Report, Share, Verdict};
 
 /// With more lessons than this, only the CSV has a column for each.
@@ -110,8 +110,12 @@ fn figures(report: &Report, language: Language) -> String {
     let passed = people.iter().filter(|person| report.verdict(person) == Verdict::Passed).count();
     let (absent, present): (Vec<&Person>, Vec<&Person>) =
         people.iter().partition(|person| person.attendance == Attendance::Absent);
-    let hundredths: u64 = present.iter().map(|person| report.grade(person).hundredths).sum();
-    let average = hundredths.checked_div(100 * present.len() as u64).unwrap_or(0);
+    let grades = Vec::from_iter(present.iter().filter_map(|person| report.grade(person)));
+    let hundredths: u64 = grades.iter().map(|grade| grade.hundredths).sum();
+    let average = match hundredths.checked_div(100 * grades.len() as u64) {
+        None if !present.is_empty() => UNKNOWN.to_owned(),
+        average => format!("{} %", average.unwrap_or(0)),
+    };
     let absent = match absent.len() {
         0 => String::new(),
         count => format!("<div><dt>{}<dd>{count}</div>", ABSENT.get(language)),
@@ -122,7 +126,7 @@ fn figures(report: &Report, language: Language) -> String {
     // Nobody passes or fails a class that only watches experiments.
     if report.lessons.iter().any(|lesson| lesson.points_max > 0) {
         html += &format!(
-            "<div><dt>{}<dd>{passed}</div><div><dt>{}<dd>{average} %</div>",
+            "<div><dt>{}<dd>{passed}</div><div><dt>{}<dd>{average}</div>",
             PASSED.get(language),
             AVERAGE.get(language),
         );
@@ -221,9 +225,20 @@ fn people(report: &Report, language: Language) -> String {
     table(PEOPLE.get(language), "figures", &head, &rows.collect::<String>())
 }
 
+fn points_cell(report: &Report, person: &Person, language: Language) -> String {
+    let Some(total) = report.total(person) else { return UNKNOWN.to_owned() };
+
+    let behind = if person.is_behind() { " …" } else { "" };
+    let mut points = format!("{}/{}{behind}", total.points, total.points_max);
+    if report.weights.is_some() {
+        points += &format!(" <small>({} % {})</small>", total.percent(), UNWEIGHTED.get(language));
+    }
+    points
+}
+
 /// While the class goes on, the grade of what the person has worked on stands beside it.
 fn grade_cell(report: &Report, person: &Person, language: Language) -> String {
-    let grade = report.grade(person);
+    let Some(grade) = report.grade(person) else { return UNKNOWN.to_owned() };
     let is_under_way = report.heading.as_ref().is_some_and(|heading| !heading.has_ended);
     match report.grade_so_far(person).filter(|so_far| is_under_way && *so_far != grade) {
         Some(so_far) => format!("{grade} <small>({} {so_far})</small>", SO_FAR.get(language)),
@@ -268,20 +283,15 @@ fn person_row(report: &Report, person: &Person, shown: usize, language: Language
     let mut cells = vec![name];
     for (lesson, cell) in report.lessons[..shown].iter().zip(&person.cells) {
         let is_solved = cell.grade.as_ref().is_some_and(|grade| grade.solved);
-        cells.push(match cell.score(lesson) {
+        cells.push(match cell.known_score(lesson) {
+            None if cell.error().is_some() => UNKNOWN.to_owned(),
             Some(score) if score.points_max > 0 => score.points.to_string(),
             Some(_) if is_solved => "✔".to_owned(),
             _ => "–".to_owned(),
         });
     }
 
-    let total = report.total(person);
-    let behind = if person.is_behind() { " …" } else { "" };
-    let mut points = format!("{}/{}{behind}", total.points, total.points_max);
-    if report.weights.is_some() {
-        points += &format!(" <small>({} % {})</small>", total.percent(), UNWEIGHTED.get(language));
-    }
-    cells.push(points);
+    cells.push(points_cell(report, person, language));
     cells.push(grade_cell(report, person, language));
     cells.push(match report.verdict(person) {
         _ if person.attendance == Attendance::Absent => {
@@ -289,10 +299,12 @@ fn person_row(report: &Report, person: &Person, shown: usize, language: Language
         }
         Verdict::Passed => format!("<strong>{}</strong>", PASSED.get(language)),
         Verdict::Failed => failed_cell(report, person, language),
-        Verdict::Open => "?".to_owned(),
+        Verdict::Open => UNKNOWN.to_owned(),
     });
 
     let Answers { right, wrong, unanswered } = person.answers();
-    cells.extend([right, wrong, unanswered, person.hints()].map(|count| count.to_string()));
+    for count in [right, wrong, unanswered, person.hints()] {
+        cells.push(if person.has_errors() { UNKNOWN.to_owned() } else { count.to_string() });
+    }
     row(&cells)
 }

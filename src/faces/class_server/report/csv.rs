@@ -11,6 +11,10 @@ pub(super) fn captions(columns: &str) -> Vec<String> {
     columns.split(',').map(str::to_owned).collect()
 }
 
+pub(super) fn or_empty(value: Option<impl ToString>) -> String {
+    value.map_or_else(String::new, |value| value.to_string())
+}
+
 impl Report {
     /// The lessons come last, so that the other columns are the same in every class.
     pub(crate) fn people_csv(&self) -> String {
@@ -31,14 +35,15 @@ impl Report {
         let passed = self.verdict(person).as_str();
 
         let mut cells = vec![person.name.clone()];
-        cells.extend([total.points, total.points_max].map(|points| points.to_string()));
-        cells.extend([total.percent().to_string(), passed.to_owned()]);
+        cells.push(or_empty(total.map(|total| total.points)));
+        cells.push(self.points_max(person).to_string());
+        cells.extend([or_empty(total.map(|total| total.percent())), passed.to_owned()]);
         let counts = [right, wrong, unanswered, person.hints(), person.teachers_goals()];
-        cells.extend(counts.map(|count| count.to_string()));
+        cells.extend(counts.map(|count| or_empty((!person.has_errors()).then_some(count))));
         cells.push(person.notes());
 
         for (column, cell) in self.lessons.iter().zip(&person.cells) {
-            cells.push(cell.score(column).map_or_else(String::new, |it| it.points.to_string()));
+            cells.push(or_empty(cell.known_score(column).map(|score| score.points)));
         }
         cells
     }

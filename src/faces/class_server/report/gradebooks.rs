@@ -5,7 +5,7 @@ use podlab_classroom::roster;
 use podlab_classroom::weights::Percent;
 use podlab_session::grade::csv_text;
 
-use super::csv::captions;
+use super::csv::{captions, or_empty};
 use super::{Person, Report};
 
 const GRADE_COLUMNS: &str =
@@ -23,11 +23,11 @@ struct Gradebook<'r> {
 }
 
 impl Report {
-    /// Empty if the lesson does not count for the person, or has no points.
+    /// Empty if the lesson does not count for the person, has no points, or was not replayed.
     fn percent_cell(&self, person: &Person, column: usize) -> String {
-        let score = person.cells[column].score(&self.lessons[column]);
+        let score = person.cells[column].known_score(&self.lessons[column]);
         let percent = score.and_then(|it| Percent::of(it.points.into(), it.points_max.into()));
-        percent.map_or_else(String::new, |percent| percent.to_string())
+        or_empty(percent)
     }
 
     pub(crate) fn grades_csv(&self) -> String {
@@ -43,8 +43,8 @@ impl Report {
                 enrolled.student_number,
                 enrolled.email,
                 enrolled.login,
-                self.grade(person).to_string(),
-                self.grade_so_far(person).map_or_else(String::new, |grade| grade.to_string()),
+                or_empty(self.grade(person)),
+                or_empty(self.grade_so_far(person)),
                 self.verdict(person).as_str().to_owned(),
                 person.extra_minutes.to_string(),
                 person.notes(),
@@ -58,7 +58,7 @@ impl Report {
     /// It has no empty grades, which an import could take for 0 or for a deletion: no row for
     /// somebody whose replay has failed, and no column for a lesson that counts only for some.
     fn gradebook(&self) -> Gradebook<'_> {
-        let sound = self.people.iter().filter(|person| person.errors().next().is_none());
+        let sound = self.people.iter().filter(|person| !person.has_errors());
         let people: Vec<(&roster::Person, &Person)> = sound
             .filter_map(|person| Some((person.enrolled.as_ref()?, person)))
             .filter(|(enrolled, _)| !enrolled.is_withdrawn)
@@ -77,7 +77,7 @@ impl Report {
 
         let rows = people.into_iter().map(|(enrolled, person)| {
             let lessons = columns.iter().map(|column| self.percent_cell(person, *column));
-            (enrolled, lessons.chain([self.grade(person).to_string()]).collect())
+            (enrolled, lessons.chain([or_empty(self.grade(person))]).collect())
         });
         Gradebook { captions, rows: rows.collect() }
     }

@@ -79,17 +79,38 @@ impl Report {
         (total.points_max > 0).then(|| Percent { hundredths: 100 * total.percent() })
     }
 
-    pub(crate) fn total(&self, person: &Person) -> Score {
-        sum(self.counted(person).into_iter().map(|lesson| lesson.score))
+    /// Whether a lesson for which `matters` has unknown points.
+    fn lacks_points(&self, person: &Person, matters: fn(&Counted<'_>) -> bool) -> bool {
+        // Without a class, only a replay tells what a lesson is worth.
+        let is_from_files = self.heading.is_none();
+        let mut lessons = self.counted(person).into_iter();
+        lessons.any(|lesson| lesson.cell.error().is_some() && (is_from_files || matters(&lesson)))
     }
 
-    /// A lesson that counts and was not done has no points.
-    pub(crate) fn grade(&self, person: &Person) -> Percent {
-        self.mean(person, |_| true).unwrap_or_default()
+    /// `None` if a failed replay leaves it unknown.
+    pub(crate) fn total(&self, person: &Person) -> Option<Score> {
+        if self.lacks_points(person, |lesson| lesson.score.points_max > 0) {
+            return None;
+        }
+        Some(sum(self.counted(person).into_iter().map(|lesson| lesson.score)))
+    }
+
+    pub(crate) fn points_max(&self, person: &Person) -> u32 {
+        sum(self.counted(person).into_iter().map(|lesson| lesson.score)).points_max
+    }
+
+    /// A lesson that counts and was not done has no points. `None` if a failed replay leaves the
+    /// grade unknown.
+    pub(crate) fn grade(&self, person: &Person) -> Option<Percent> {
+        if self.lacks_points(person, |lesson| lesson.weight > 0) {
+            return None;
+        }
+        Some(self.mean(person, |_| true).unwrap_or_default())
     }
 
     /// Of the lessons that the person has worked on, so the pace of the class does not change it.
     pub(crate) fn grade_so_far(&self, person: &Person) -> Option<Percent> {
+        self.grade(person)?;
         self.mean(person, |lesson| lesson.cell.sound_grade().is_some_and(has_work))
     }
 
@@ -113,7 +134,9 @@ impl Report {
     }
 
     pub(crate) fn verdict(&self, person: &Person) -> Verdict {
-        if self.mean(person, |_| true).is_none() {
+        // An attempt that was not replayed may add to the maximum, too.
+        let is_maximum_unknown = self.heading.is_none() && person.has_errors();
+        if is_maximum_unknown || self.mean(person, |_| true).is_none() {
             Verdict::Open
         } else if self.shortfalls(person).is_empty() {
             Verdict::Passed

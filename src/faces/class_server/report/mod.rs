@@ -93,6 +93,8 @@ pub(super) struct Cell {
     pub grade: Option<Arc<Grade>>,
     /// Whether there are inputs that no replay has seen yet.
     pub is_behind: bool,
+    /// Why one of the attempts has no grade.
+    error: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -187,6 +189,9 @@ impl Cell {
     fn offer(&mut self, grade: &Arc<Grade>) {
         let rank = |grade: &Grade| (grade.points, has_work(grade), grade.error.is_some());
         self.is_given = true;
+        if self.error.is_none() {
+            self.error.clone_from(&grade.error);
+        }
         if self.grade.as_ref().is_none_or(|best| rank(grade) > rank(best)) {
             self.grade = Some(Arc::clone(grade));
         }
@@ -205,16 +210,27 @@ impl Cell {
         self.grade.as_deref().filter(|grade| grade.error.is_none())
     }
 
-    /// Whether the points may be more than the cell has.
-    pub(super) fn is_uncertain(&self) -> bool {
-        let is_unsound = |grade: &Grade| {
-            grade.error.is_some() || grade.diverged_after_seconds.is_some() && !grade.solved
-        };
-        self.is_behind || self.grade.as_deref().is_some_and(is_unsound)
+    /// Why the points are unknown. An attempt whose replay has failed may be the best one, unless
+    /// another has earned every point.
+    pub(super) fn error(&self) -> Option<&str> {
+        let is_full = self.sound_grade().is_some_and(|grade| grade.points >= grade.points_max);
+        self.error.as_deref().filter(|_| !is_full)
     }
 
-    /// `None` if the lesson does not count. An earlier text of a lesson has its own maximum.
-    pub(super) fn score(&self, column: &Column) -> Option<Score> {
+    /// Whether the points may be more than the cell has.
+    pub(super) fn is_uncertain(&self) -> bool {
+        let has_diverged = |grade: &Grade| grade.diverged_after_seconds.is_some() && !grade.solved;
+        self.is_behind || self.error().is_some() || self.grade.as_deref().is_some_and(has_diverged)
+    }
+
+    /// `None` if the lesson does not count, or its points are unknown.
+    pub(super) fn known_score(&self, column: &Column) -> Option<Score> {
+        self.score(column).filter(|_| self.error().is_none())
+    }
+
+    /// The points that are certain. `None` if the lesson does not count. An earlier text of a lesson
+    /// has its own maximum.
+    fn score(&self, column: &Column) -> Option<Score> {
         self.is_given.then(|| match self.sound_grade() {
             Some(grade) => Score { points: grade.points, points_max: grade.points_max },
             None => Score { points: 0, points_max: column.points_max },
@@ -300,7 +316,12 @@ impl Person {
 
     /// Why attempts have no grade.
     pub(super) fn errors(&self) -> impl Iterator<Item = &str> {
-        self.cells.iter().filter_map(|cell| cell.grade.as_ref()?.error.as_deref())
+        self.cells.iter().filter_map(Cell::error)
+    }
+
+    /// Whether a failed replay leaves the person's sums incomplete.
+    pub(super) fn has_errors(&self) -> bool {
+        self.errors().next().is_some()
     }
 }
 

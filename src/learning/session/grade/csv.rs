@@ -4,20 +4,25 @@ use super::{GoalGrade, Grade};
 
 const COLUMNS: &str = "person,lesson,solved,points,points_max,step,goal,result,reached_seconds,hints,questions,questions_right,wrong_answers,commands,notes,file";
 
-/// One row for each person and goal.
+/// One row for each person and goal. The result of an attempt with an error is empty.
 #[must_use]
 pub fn to_csv(grades: &[Grade]) -> String {
     let mut rows = vec![COLUMNS.split(',').map(str::to_owned).collect()];
     for grade in grades {
-        let before: [&dyn ToString; 5] =
-            [&grade.person, &grade.lesson, &grade.solved, &grade.points, &grade.points_max];
+        let result = match grade.error {
+            Some(_) => Default::default(),
+            None => {
+                [grade.solved.to_string(), grade.points.to_string(), grade.points_max.to_string()]
+            }
+        };
+
         // An attempt without goals, such as one that could not be read, still gets a row.
         for cells in
             grade.goals.iter().map(goal_cells).chain(grade.goals.is_empty().then(Default::default))
         {
-            let row = before
-                .map(ToString::to_string)
+            let row = [grade.person.clone(), grade.lesson.clone()]
                 .into_iter()
+                .chain(result.clone())
                 .chain(cells)
                 .chain([grade.remarks(), grade.file.clone()]);
             rows.push(row.collect());
