@@ -12,7 +12,6 @@ use podlab_model::yaml;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{self, Plan, Target};
 
-use crate::recording::Secrets;
 use crate::trial::LabError;
 
 /// What an experiment takes over from the scenario in which it was tried.
@@ -86,38 +85,6 @@ pub fn experiment_file(
     let heading = if has_secrets { OF_PLACEHOLDERS } else { "" };
     let documents = [file].into_iter().chain(objects);
     Ok(heading.to_owned() + &Vec::from_iter(documents.map(|it| yaml::write(&it))).join("---\n"))
-}
-
-/// The scenario as YAML for a report, without its `files` and without the values of Secrets.
-///
-/// # Errors
-/// When the scenario's own text cannot be read.
-pub fn without_secrets(scenario: &Scenario, secrets: &Secrets) -> Result<String, LabError> {
-    fn mask(value: &mut Value, secrets: &Secrets) {
-        let is_secret = value["kind"] == "Secret";
-        match value {
-            Value::String(text) => *text = secrets.hide(text),
-            Value::Array(items) => items.iter_mut().for_each(|item| mask(item, secrets)),
-            Value::Object(fields) => {
-                for (name, field) in fields {
-                    match field.as_object_mut().filter(|_| is_secret && name != "metadata") {
-                        Some(entries) => {
-                            entries.values_mut().for_each(|entry| *entry = "***".into())
-                        }
-                        None => mask(field, secrets),
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
-
-    let mut file = file_of(scenario)?;
-    if let Some(spec) = file["spec"].as_object_mut() {
-        spec.remove("files");
-    }
-    mask(&mut file, secrets);
-    Ok(yaml::write(&file))
 }
 
 /// The target by which a plan is made again. A workload may have moved to another node by then, and

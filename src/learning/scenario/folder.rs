@@ -106,6 +106,11 @@ impl Folder {
         Self::new(name, Arc::new(Memory(files.collect())))
     }
 
+    /// Its path in messages, which is empty for the current folder.
+    pub(crate) fn name(&self) -> &str {
+        &self.name
+    }
+
     /// What to call a path of this folder in a message.
     #[must_use]
     pub fn display(&self, path: &str) -> String {

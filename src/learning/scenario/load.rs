@@ -10,6 +10,7 @@ use podlab_engine::SortedMap;
 use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
+use super::bundle::references::Unbundled;
 pub use super::compat::LoadError;
 use super::compat::errata;
 use super::diagnosis::{self, BadValue, Diagnosis};
@@ -116,6 +117,8 @@ pub(super) fn from_document(
 ) -> Result<Scenario, LoadFailure> {
     let authored = Arc::clone(&lesson.text);
     let mut scenario = bundled(folder, lesson, &mut document)?;
+    scenario.unbundled = folder
+        .map(|folder| Unbundled { folder: folder.name().into(), text: Arc::clone(&authored) });
     scenario.authored = Some(authored);
 
     // Earlier releases have played such files, so a stored text is not held to this.

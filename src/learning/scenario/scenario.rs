@@ -11,6 +11,7 @@ use podlab_machine::Catalogue;
 use podlab_model::yaml::{self, Spans};
 use podlab_network::{LoadSource, LoadSpec};
 
+use super::bundle::references::Unbundled;
 use super::draw::card::CardDraw;
 use super::experiment::is_late_quota;
 use super::failure::Break;
@@ -45,6 +46,8 @@ pub struct Scenario {
     pub text: Arc<str>,
     /// The file as its author wrote it. `None` if the text comes from an attempt or a class.
     pub(super) authored: Option<Arc<str>>,
+    /// `None` unless it was loaded together with a folder.
+    pub(super) unbundled: Option<Unbundled>,
     /// `None` if no step has notes.
     pub(super) text_with_notes: Option<Arc<str>>,
     /// The fields that podlab 0.3 had. A program may edit them before it opens a run, for example to
@@ -91,6 +94,7 @@ impl Scenario {
             step_in_exam: None,
             draw: None,
             authored: None,
+            unbundled: None,
             source: source.file,
             text: source.text,
             text_with_notes: None,

@@ -279,7 +279,7 @@ fn manifests_in(documents: Vec<Resource>) -> Vec<Manifest> {
     found
 }
 
-fn is_source(entry: &Value) -> bool {
+pub(super) fn is_source(entry: &Value) -> bool {
     entry.is_string() || entry.get("from").is_some() && entry.get("kind").is_none()
 }
 

@@ -9,6 +9,7 @@ mod chart;
 mod files;
 mod kustomize;
 mod manifests;
+pub mod references;
 mod shared;
 mod solutions;
 mod story;

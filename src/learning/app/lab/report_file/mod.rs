@@ -7,7 +7,8 @@ mod page;
 use podlab_cluster::Cluster;
 use podlab_lab::recording::{Period, Recording};
 use podlab_lab::variants::Variants;
-use podlab_lab::{Account, Programme, variant};
+use podlab_lab::{Account, Programme};
+use podlab_scenario::bundle::references;
 use podlab_scenario::failure::Plan;
 
 pub use page::{Page, STYLE};
@@ -64,13 +65,17 @@ pub fn of_experiment<'l>(
     page
 }
 
-/// Adds the scenario to the page of its run.
+/// Names the files that the run was built from. Their contents may include passwords.
 pub fn write_source(played: &Programme, page: &mut Page<'_>) {
-    let text = variant::without_secrets(&played.scenario, &played.recording().secrets);
-    page.folded(
-        &page.locale.text("report-source"),
-        &text.unwrap_or_else(|error| error.to_string()),
-    );
+    let scenario = &played.scenario;
+    if !references::has_folder(scenario) {
+        return;
+    }
+
+    let mut paths = vec![scenario.source.to_string()];
+    paths.extend(references::paths(scenario).into_iter().filter(|path| **path != *scenario.source));
+    page.heading(&page.locale.text("report-source"));
+    page.code(&paths);
 }
 
 /// Each variant gets the chart of its first run, below that of the baseline.

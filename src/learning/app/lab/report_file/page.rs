@@ -52,15 +52,6 @@ impl<'l> Page<'l> {
         }
     }
 
-    /// A long text that the reader can open.
-    pub(super) fn folded(&mut self, title: &str, text: &str) {
-        self.body += &format!(
-            "<details><summary>{}</summary><pre>{}</pre></details>\n",
-            escaped(title),
-            escaped(text)
-        );
-    }
-
     pub(super) fn code(&mut self, lines: &[String]) {
         if !lines.is_empty() {
             self.body += &format!("<pre>{}</pre>\n", escaped(&lines.join("\n")));
