@@ -1,6 +1,7 @@
 //! A folder on the disk as a [`Folder`]. Files are read when they are asked for, and a link is
 //! followed only within the folder.
 
+use std::ffi::OsStr;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -8,6 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::SystemTime;
 
 use podlab_engine::SortedMap;
+use podlab_lab::referring::SaveFolder;
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_scenario::Folder;
 use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
@@ -56,6 +58,18 @@ pub(super) fn leads_back(top: &Path, path: &Path) -> bool {
     passed.any(|folder| folder.canonicalize().is_ok_and(|real| real.starts_with(&target)))
 }
 
+/// Opens a folder in which an experiment is saved, so that it can refer to the files below.
+pub(super) fn open_for_saving(path: &Path) -> Option<SaveFolder> {
+    let root = path.canonicalize().ok()?;
+    let locate = move |shown: &str| {
+        let real = Path::new(shown).canonicalize().ok()?;
+        let parts = real.strip_prefix(&root).ok()?.iter().map(OsStr::to_str);
+        let inner = parts.collect::<Option<Vec<_>>>()?.join("/");
+        Some(if inner.is_empty() { ".".to_owned() } else { inner })
+    };
+    Some(SaveFolder { folder: open(path).ok()?, locate: Box::new(locate) })
+}
+
 /// The paths that were looked at, each as it was at the first time.
 #[derive(Clone, Default)]
 pub(super) struct Visits(Arc<Mutex<Stamps>>);
@@ -77,6 +91,12 @@ impl Visits {
 
     pub(super) fn now(&self) -> Stamps {
         self.then().into_keys().map(|path| (path.clone(), stamp(&path))).collect()
+    }
+
+    /// Forgets the paths that exist and are not wanted.
+    pub(super) fn keep_only(&self, is_wanted: impl Fn(&Path) -> bool) {
+        let mut stamps = self.0.lock().expect("nothing panics with the lock");
+        stamps.retain(|path, stamp| stamp.is_none() || is_wanted(path));
     }
 
     pub(super) fn note(&self, path: &Path) {

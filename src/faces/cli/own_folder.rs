@@ -8,6 +8,7 @@ use std::sync::Arc;
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::outgoing::OutgoingFile;
 use podlab_import::as_written;
+use podlab_lab::referring::SaveFolder;
 use podlab_scenario::Language;
 use podlab_scenario::folder::FolderError;
 use podlab_scenario::own_files::gitignore::Rules;
@@ -158,5 +159,9 @@ impl OwnFolder for DiskFolder {
             replace(&real, file.content())
         });
         written.map_err(|error| self.message(path, &error))
+    }
+
+    fn folder_of(&self, path: &str) -> Option<SaveFolder> {
+        disk_folder::open_for_saving(self.locate(path).ok()?.parent()?)
     }
 }

@@ -9,7 +9,9 @@ use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
-use podlab_import::{Dump, as_written};
+use podlab_import::Dump;
+use podlab_import::as_written::{self, Way};
+use podlab_scenario::bundle::references;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size, catalog};
@@ -18,6 +20,7 @@ use podlab_session::attempt::Attempt;
 use podlab_tui::app::clipboard::{self, Clipboard};
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
+use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::{App, Start};
 use podlab_tui::app::{computer, course, dashboard, keyboard, language, saved_file};
 use podlab_tui::theme::Theme;
@@ -25,10 +28,11 @@ use podlab_tui::theme::Theme;
 use super::applied_folder::AppliedFolder;
 use super::args::FetchOptions;
 use super::attempt_folder::AttemptFolder;
+use super::escaping_writer::EscapingWriter;
 use super::event_reader::has_to_end;
 use super::failure::{Failure, warn};
 use super::fetch::on_demand::Downloads;
-use super::files::read_bytes;
+use super::files::{folder_of, read_bytes};
 use super::local_host::LocalHost;
 use super::next_steps::NextSteps;
 use super::own_folder::{DiskFolder, Selection};
@@ -118,13 +122,7 @@ pub fn play(
         return run_as_asked(&mut app, args, out);
     }
     prepare(&mut app, args);
-    run_until_left(&mut app, files, |app| {
-        let (files, saved) =
-            WatchedFiles::while_loading(|visits| Runnable::open(name, &locale, visits));
-        let saved = saved.map(|runnable| runnable.scenario).map_err(|failure| failure.to_string());
-        saved_file::reload(app, &runnable.scenario.source, saved);
-        files
-    })?;
+    run_until_left(&mut app, files)?;
     Ok(0)
 }
 
@@ -281,6 +279,7 @@ fn prepare(app: &mut App, args: &args::Play) {
     computer::download_with(app, Downloads::new(args.fetch).in_background());
     if args.plain && io::stdin().is_terminal() {
         computer::save_in(app, Box::new(CurrentFolder));
+        leaving::ask_first(app, Asking::Warning);
     }
     if args.serve {
         app.serve();
@@ -310,7 +309,7 @@ fn play_folder(
         DiskFolder::open_with(&repository.root, Selection::WithManifestsOf(repository.part))?;
     let files = disk.files().map_err(Failure::input)?;
     let scenario = AppliedFolder::apply(&way, args.seed)?.scenario(&name, files, &locale)?;
-    app.open(scenario).map_err(Failure::input)?;
+    app.open(with_files_of(&scenario, &way, &repository.root)).map_err(Failure::input)?;
     app.settle();
 
     computer::follow_folder(&mut app, Box::new(disk));
@@ -341,9 +340,15 @@ fn play_file(
 
     let way = &Repository::of_file(path, content).ways.all[0];
     let scenario = AppliedFolder::apply(way, args.seed)?.scenario(&name, &way.files(), &locale)?;
-    app.open(scenario).map_err(Failure::input)?;
+    app.open(with_files_of(&scenario, way, folder_of(path))).map_err(Failure::input)?;
     app.settle();
     run_as_asked(&mut app, args, out)
+}
+
+/// Lets an experiment that is saved from this sandbox refer to the files of the way in `root`.
+fn with_files_of(sandbox: &Scenario, way: &Way, root: &Path) -> Arc<Scenario> {
+    let experiment = way.experiment(sandbox.name(), "").document;
+    Arc::new(references::with_files_of(sandbox, &experiment, &root.to_string_lossy()))
 }
 
 /// Nothing of the user's cluster is kept on the disk, so there is no attempt and no progress.
@@ -384,20 +389,29 @@ fn play_imported(
 }
 
 pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
-    run_until_left(app, WatchedFiles::default(), |_| WatchedFiles::default())
+    run_until_left(app, WatchedFiles::default())
 }
 
-/// Calls `reload` whenever one of the files has been saved.
-fn run_until_left(
-    app: &mut App,
-    files: WatchedFiles,
-    reload: impl FnMut(&mut App) -> WatchedFiles,
-) -> io::Result<()> {
+/// Reads the file of the open experiment again, and returns the files to watch.
+fn reload(app: &mut App) -> WatchedFiles {
+    let Some(path) = saved_file::path(app) else { return WatchedFiles::default() };
+    let locale = Locale::new(app.language());
+    let (files, saved) =
+        WatchedFiles::while_loading(|visits| Runnable::open(&path, &locale, visits));
+
+    let saved = saved.map(|runnable| runnable.scenario).map_err(|failure| failure.to_string());
+    saved_file::reload(app, &path, saved);
+    files
+}
+
+/// `files` are those of the experiment that is open already.
+fn run_until_left(app: &mut App, files: WatchedFiles) -> io::Result<()> {
     if environment::variable("PODLAB_REDUCED_MOTION").is_some_and(|value| !value.is_empty()) {
         app.set_motion(Motion::Reduced);
     }
 
     computer::save_in(app, Box::new(CurrentFolder));
+    leaving::ask_first(app, Asking::Menu);
     keyboard::give_to_shell(app);
     podlab_app::background::use_threads(crate::lab::threads::spawn);
     progress_line::watch()?;
@@ -408,6 +422,9 @@ fn run_until_left(
     drop(screen);
 
     save_at_end(app);
+    if let Some(message) = leaving::take_last_message(app) {
+        writeln!(EscapingWriter(&mut io::stdout()), "{message}")?;
+    }
     // Drawing fails once the terminal is gone, which is a normal end.
     ended.or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
 }

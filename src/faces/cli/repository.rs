@@ -8,7 +8,7 @@ use podlab_import::as_written::{self, Way, Ways};
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::folder::{self, FolderError};
 
-use super::disk_folder;
+use super::disk_folder::{self, Visits};
 use super::escaping_writer::EscapingWriter;
 use super::failure::Failure;
 use super::files::{folder_of, read_bytes};
@@ -31,14 +31,19 @@ pub(super) struct Repository {
 
 impl Repository {
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
+        Self::open_with(path, None)
+    }
+
+    /// Like [`Self::open`]; what is looked at in a folder is noted in `visits`.
+    pub(super) fn open_with(path: &Path, visits: Option<&Visits>) -> Result<Self, Failure> {
         if path.is_dir() {
-            return Self::of_folder(path);
+            return Self::of_folder(path, visits);
         }
         if !path.exists() {
             return Err(refusal(path, "no such file or folder"));
         }
         if stands_for_folder(path) {
-            return Self::of_folder(folder_of(path));
+            return Self::of_folder(folder_of(path), visits);
         }
 
         let bytes = read_bytes(path)?;
@@ -61,11 +66,11 @@ impl Repository {
         }
     }
 
-    fn of_folder(path: &Path) -> Result<Self, Failure> {
+    fn of_folder(path: &Path, visits: Option<&Visits>) -> Result<Self, Failure> {
         let mut root = path.to_owned();
         let mut part = String::new();
         for _ in 0..=LEVELS_UP_MAX {
-            let folder = disk_folder::open_for_manifests(&root, None)?;
+            let folder = disk_folder::open_for_manifests(&root, visits.cloned())?;
             let manifests = as_written::read(&folder, &part).map_err(Failure::input)?;
             let real = root.canonicalize()?;
 

@@ -4,13 +4,16 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::{Locale, LocaleExt};
-use podlab_import::as_written::{Experiment, Way, is_for_kubectl};
+use podlab_import::as_written::{self, Experiment, Way, is_for_kubectl};
 use podlab_model::yaml;
+use podlab_scenario::bundle::is_lesson;
+use podlab_scenario::experiment::is_stepless_text;
 use podlab_scenario::lint::{Severity, lint_manifests};
 use podlab_scenario::{Folder, Scenario, Size, load_in};
 
-use super::disk_folder::Visits;
+use super::disk_folder::{self, Visits};
 use super::failure::Failure;
+use super::files::read_text;
 use super::repository::{self, Repository};
 use super::sources::{self, LessonFile, Named};
 use super::{course_folder, mistakes};
@@ -32,15 +35,18 @@ impl Runnable {
         let Some(path) = own_path(name)? else { return Ok(Self::of(sources::scenario(name)?)) };
         visits.note(&path);
         if path.is_dir() {
-            return Self::of_manifests(&path, &Repository::open(&path)?, locale, visits);
+            let mut runnable = Self::of_folder(&path, locale, visits)?;
+            if let Some(files) = experiments_beside_manifests(&path) {
+                let names = files.join(", ");
+                runnable.notes.push(locale.sentence("manifests-experiments", &[("names", &names)]));
+            }
+            return Ok(runnable);
         }
 
         // A pipe can be read only once.
         let file = LessonFile::read(&path, Some(visits.clone()))?;
-        if repository::stands_for_folder(&path)
-            && !podlab_scenario::bundle::is_lesson(file.text.as_bytes())
-        {
-            Self::of_manifests(&path, &Repository::open(&path)?, locale, visits)
+        if repository::stands_for_folder(&path) && !is_lesson(file.text.as_bytes()) {
+            Self::of_folder(&path, locale, visits)
         } else if is_for_kubectl(file.text.as_bytes()) && !mistakes::is_of_chaos_tool(&file.text) {
             Self::of_manifests(
                 &path,
@@ -55,6 +61,13 @@ impl Runnable {
 
     fn of(scenario: Arc<Scenario>) -> Self {
         Self { scenario, is_of_manifests: false, notes: Vec::new() }
+    }
+
+    fn of_folder(path: &Path, locale: &Locale, visits: &Visits) -> Result<Self, Failure> {
+        let repository = Repository::open_with(path, Some(visits));
+        visits.keep_only(may_get_manifests);
+        visits.note(path);
+        Self::of_manifests(path, &repository?, locale, visits)
     }
 
     fn of_manifests(
@@ -97,7 +110,7 @@ impl Runnable {
 }
 
 /// The file or folder that a name stands for, unless that is a course, is in Killercoda's format, or
-/// is a folder with scenarios.
+/// is a folder of scenarios.
 pub(super) fn own_path(name: &str) -> Result<Option<PathBuf>, Failure> {
     let path = Path::new(name);
     if path.exists() && !path.is_dir() {
@@ -111,8 +124,43 @@ pub(super) fn own_path(name: &str) -> Result<Option<PathBuf>, Failure> {
     Ok(match sources::named(name)? {
         Some(Named::File(file)) => Some(file),
         Some(Named::Scenario(_)) => None,
+        None if path.is_dir() && experiments_beside_manifests(path).is_some() => {
+            Some(path.to_owned())
+        }
         None => (path.is_dir() && !sources::offers_lessons(path)).then(|| path.to_owned()),
     })
+}
+
+/// Returns the scenario files of a folder of manifests, if all of them are experiments. Saving an
+/// experiment beside the manifests does not change what the folder is.
+fn experiments_beside_manifests(folder: &Path) -> Option<Vec<String>> {
+    if course_folder::at(folder).is_some() {
+        return None;
+    }
+
+    let mut experiments = Vec::new();
+    for file in sources::files(&[folder.to_owned()]).ok()? {
+        let Ok(text) = read_text(&file) else { continue };
+        if is_lesson(text.as_bytes()) {
+            if !is_stepless_text(&text) {
+                return None;
+            }
+            experiments.push(file.strip_prefix(".").unwrap_or(&file).display().to_string());
+        }
+    }
+    if experiments.is_empty() {
+        return None;
+    }
+
+    let manifests = as_written::read(&disk_folder::open(folder).ok()?, "").ok()?;
+    (!manifests.files.is_empty()).then_some(experiments)
+}
+
+/// Whether a change at this path may add a manifest, as when an empty file is filled.
+fn may_get_manifests(path: &Path) -> bool {
+    let extension = path.extension().unwrap_or_default();
+    ["yaml", "yml", "json"].iter().any(|known| extension.eq_ignore_ascii_case(known))
+        || path.is_dir() && !path.ends_with(".git")
 }
 
 /// The name of the file or folder, as far as a scenario may have it.

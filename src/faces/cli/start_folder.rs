@@ -3,6 +3,7 @@
 use std::fs;
 
 use podlab_app::state::outgoing::OutgoingFile;
+use podlab_lab::referring::SaveFolder;
 use podlab_tui::app::computer::StartFolder;
 
 pub(super) struct CurrentFolder;
@@ -21,5 +22,9 @@ impl StartFolder for CurrentFolder {
         let path = file.path();
         super::files::create(path.as_ref(), file.content())
             .map_err(|error| format!("{path}: {error}"))
+    }
+
+    fn open(&self) -> Option<SaveFolder> {
+        super::disk_folder::open_for_saving(".".as_ref())
     }
 }

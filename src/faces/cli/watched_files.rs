@@ -8,6 +8,7 @@ use ratatui::Terminal;
 use ratatui::backend::Backend;
 
 use podlab_tui::App;
+use podlab_tui::app::saved_file::OpenedSignal;
 
 use super::disk_folder::{Stamps, Visits};
 use super::event_loop::{self, InputSource, Keyboard, Next};
@@ -44,8 +45,8 @@ impl WatchedFiles {
     }
 }
 
-/// Runs the app until the user leaves it. `reload` is called after each save, and returns the files
-/// to watch from then on.
+/// Runs the app until the user leaves it. `reload` is called after each save and whenever the user
+/// opens another experiment file. It returns the files to watch from then on.
 pub(super) fn run<B: Backend>(
     app: &mut App,
     terminal: &mut Terminal<B>,
@@ -55,8 +56,13 @@ pub(super) fn run<B: Backend>(
 where
     B::Error: Send + Sync + 'static,
 {
-    let mut input =
-        UntilSaved { keyboard: Keyboard::new(), files, waited: Duration::ZERO, is_saved: false };
+    let mut input = UntilSaved {
+        keyboard: Keyboard::new(),
+        files,
+        opened: OpenedSignal::of(app),
+        waited: Duration::ZERO,
+        is_saved: false,
+    };
     loop {
         event_loop::run(app, terminal, &mut input)?;
         if app.is_over() || has_to_end() || !std::mem::take(&mut input.is_saved) {
@@ -73,6 +79,7 @@ where
 struct UntilSaved {
     keyboard: Keyboard,
     files: WatchedFiles,
+    opened: OpenedSignal,
     /// Since the files were last looked at.
     waited: Duration,
     is_saved: bool,
@@ -80,6 +87,11 @@ struct UntilSaved {
 
 impl InputSource for UntilSaved {
     fn next(&mut self, timeout: Option<Duration>) -> io::Result<Next> {
+        if self.opened.take() {
+            self.files = WatchedFiles::default();
+            self.is_saved = true;
+            return Ok(Next::End);
+        }
         if self.files.loaded.is_empty() {
             return self.keyboard.next(timeout);
         }

@@ -55,6 +55,7 @@ mod monitor;
 pub mod production;
 mod recorder;
 pub mod recording;
+pub mod referring;
 pub mod saved_steps;
 mod steps;
 pub mod timers;

@@ -8,10 +8,11 @@ use serde_json::Value;
 
 use podlab_cluster::{Addon, Cluster, NetworkSpec, is_system_namespace};
 use podlab_engine::SimDuration;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, yaml};
 use podlab_network::Plugin;
 
 use crate::assumptions::{self, Mistake, visitors};
+use crate::bundle::is_scenario;
 use crate::failure::{Need, built_in};
 use crate::format::{ScenarioFile, ScenarioSpec, Step};
 use crate::scenario::Scenario;
@@ -24,6 +25,12 @@ const START_TIME_MAX: SimDuration = SimDuration::from_secs(180);
 
 /// A file with one of these is meant to be a lesson, even if it has no steps yet.
 pub(crate) const LESSON_FIELDS: [&str; 5] = ["steps", "pages", "solutions", "wrong", "assessment"];
+
+/// Begins the text of an experiment that contains the files which its author named.
+pub const COPIED_HEADING: &str = "\
+# The files that the experiment names have been copied into this one.
+# In a saved copy, the values of their Secrets are replaced with placeholders.
+";
 
 /// In the app an experiment is a sandbox, and this is its one step.
 const STORY: [(&str, &str); 3] = [
@@ -47,6 +54,16 @@ pub(crate) struct Defaults {
 #[must_use]
 pub fn is_stepless(scenario: &Scenario) -> bool {
     scenario.format.defaults.is_some()
+}
+
+/// Like [`is_stepless`], for the text of a scenario file that need not load.
+#[must_use]
+pub fn is_stepless_text(text: &str) -> bool {
+    let Ok(documents) = yaml::read("", text) else {
+        return !LESSON_FIELDS.iter().any(|field| text.contains(&format!("{field}:")));
+    };
+    let mut scenarios = documents.iter().filter(|document| is_scenario(&document.value));
+    scenarios.all(|own| LESSON_FIELDS.iter().all(|field| own.value["spec"].get(field).is_none()))
 }
 
 /// Whether its result is what its timeline does, since there is no goal to reach.
@@ -74,10 +91,7 @@ pub fn text_to_edit(scenario: &Scenario) -> String {
         catalog::text_of(scenario.name()).into_iter().chain([&*scenario.origins.lesson.text]);
     match written.find(|text| load::read("", text).is_ok_and(|it| it.text == scenario.text)) {
         Some(text) => text.to_owned(),
-        None => format!(
-            "# The files that the experiment names have been copied into this one.\n# In a saved copy, the values of their Secrets are replaced with placeholders.\n{}",
-            scenario.text
-        ),
+        None => format!("{COPIED_HEADING}{}", scenario.text),
     }
 }
 

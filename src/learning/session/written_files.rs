@@ -6,8 +6,10 @@ use podlab_cluster::Input;
 use podlab_cluster::workstation::{HOME, absolute_path};
 use podlab_engine::SimDuration;
 use podlab_machine::fs::{Content, Directory, Node, path};
+use podlab_scenario::own_files::Files;
 use podlab_scenario::schedule::{Deed, Schedule};
 
+use super::past::Past;
 use super::session::{Session, SessionError};
 
 /// Files elsewhere are part of the machine, which may be a node.
@@ -40,9 +42,36 @@ pub(super) fn root(session: &Session) -> &Directory {
 
 /// Gives `session` the files that `left` has written since they were as in `earlier`.
 pub(super) fn carry_over(session: &mut Session, left: &Session, earlier: &Directory) {
-    let top = |folder: &str| Some((folder.to_owned(), root(left).get(&path::parts("/", folder))?));
+    for (path, content) in written_since(left, earlier) {
+        session.submit(input_for(left, path, &content));
+    }
+    session.advance(session.present());
+}
+
+/// Returns the files that were written in the home folder since the user arrived, by their paths in
+/// it. Hidden folders are left out, since programs keep their state there.
+#[must_use]
+pub fn in_home(session: &Session) -> Files {
+    let start = Past::at_arrival(session);
+    let written = written_since(session, start.cluster().workstation().machine().host_files());
+
+    let mut files = Files::new();
+    for (path, content) in written {
+        let Some(inner) = path.strip_prefix(HOME) else { continue };
+        if !inner.rsplit_once('/').is_some_and(|(folder, _)| folder.contains("/.")) {
+            files.insert(inner.trim_start_matches('/').to_owned(), content.into());
+        }
+    }
+    files
+}
+
+/// The absolute paths and the contents of the user's files that differ from those in `earlier`.
+fn written_since(session: &Session, earlier: &Directory) -> Vec<(String, Vec<u8>)> {
+    let top =
+        |folder: &str| Some((folder.to_owned(), root(session).get(&path::parts("/", folder))?));
     let mut unread = Vec::from_iter(FOLDERS.into_iter().filter_map(top));
 
+    let mut written = Vec::new();
     while let Some((path, node)) = unread.pop() {
         match node {
             Node::Directory(directory) => {
@@ -53,12 +82,12 @@ pub(super) fn carry_over(session: &mut Session, left: &Session, earlier: &Direct
                 if matches!(file.content, Content::Bytes(_, 0))
                     && earlier.get(&path::parts("/", &path)) != Some(node) =>
             {
-                session.submit(input_for(left, path, &file.bytes()));
+                written.push((path, file.bytes().to_vec()));
             }
             Node::File(_) | Node::Link(_) => {}
         }
     }
-    session.advance(session.present());
+    written
 }
 
 /// A file from the learner's computer is known by the name in its input, so that is used again.

@@ -87,7 +87,10 @@ spec:
 fn a_saved_experiment_has_placeholders_says_so_and_runs() {
     let data = application(PASSWORD, &format!("[ $password = {PASSWORD} ] && sleep 1d"));
     let typed = data.path().join("typed");
-    fs::write(&typed, "fault sigterm\nsleep 60\nsave\nsleep 1\nsave sigterm-1.yaml\n").unwrap();
+    // After this change, the folder's files no longer build the cluster.
+    let change = "kubectl create configmap extra\nsleep 2\n";
+    let saving = "fault sigterm\nsleep 60\nsave\nsleep 1\nsave sigterm-1.yaml\n";
+    fs::write(&typed, [change, saving].concat()).unwrap();
     let played = isolated(program())
         .args(["play", "--plain", "--from", "app", "--lang", "en"])
         .current_dir(data.path())

@@ -109,7 +109,7 @@ fn no_way_of_saving_writes_a_secret_from_another_file() {
     }
 
     let mut terminal = play(folder.path());
-    terminal.types("save\r").sees("day-1.yaml").sees("placeholders");
+    terminal.types("save\r").sees("day-1.yaml");
     terminal.types("edit\r").sees("GNU nano").types("\x18").sees("$ nano");
     terminal.types("echo '# mine' >> experiment.yaml; echo do''ne\r").sees("done").types("again\r");
     terminal.types("save experiment.yaml\r").sees("Saved experiment.yaml");
@@ -121,7 +121,7 @@ fn no_way_of_saving_writes_a_secret_from_another_file() {
         for value in ["hunter2", "aHVudGVyMi14", "NDcx", "enp6", "hush"] {
             assert!(!text.contains(value), "{value} in {name}:\n{text}");
         }
-        assert!(text.contains("written-here"), "{text}");
+        assert!(text.contains("written-here") && text.contains("key.yaml"), "{text}");
         assert_eq!(text.contains("# mine"), name != "day-1.yaml");
         assert_eq!(podlab(folder.path(), &format!("run {name}")).0, 0, "{text}");
     }

@@ -13,6 +13,8 @@ mod files;
 mod history;
 #[cfg(unix)]
 mod kubeconfig;
+#[cfg(unix)]
+mod manifests;
 mod pasting;
 mod progress;
 

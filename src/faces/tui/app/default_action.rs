@@ -42,6 +42,11 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
 
 /// Asks the question with this text id before the command is executed.
 pub(super) fn confirm(ui: &Ui, question: &str, command: UiCommand) -> UiCommand {
+    // One question is enough, and the other one offers to save.
+    let is_leaving = matches!(command, UiCommand::Quit | UiCommand::Leave);
+    if is_leaving && super::leaving::would_ask(ui) {
+        return command;
+    }
     UiCommand::Open(Box::new(Confirm::new(ui.locale.text(question), command)))
 }
 

@@ -107,7 +107,7 @@ pub(super) fn replace_session(ui: &mut Ui, mut session: Session, lab: Lab) {
 }
 
 /// Returns what to tell the learner.
-fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
+pub(super) fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
     let Ui { active: Some(active), origin: Some(origin), computer, locale, .. } = ui else {
         return Err(ui.locale.text("lab-nothing-yet"));
     };
@@ -133,11 +133,13 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
         .ok_or_else(|| locale.text("lab-not-ended"))?;
 
     let filter = SecretFilter::new(origin, active.session.cluster());
-    let has_placeholders = computer.destination.write(&name, text.as_bytes(), &filter)?;
+    let written = computer.destination.write(&name, text.as_bytes(), &filter)?;
     let folder = computer.destination.name(locale);
     let is_of_failure = what == Saved::Experiment && programme::shown(active).is_none();
     if is_of_failure || folder.is_none() {
-        active.session.submit(Input::WriteFile { name: name.clone(), bytes: text.into_bytes() });
+        let bytes = written.content().to_vec();
+        computer.note_saved(&name, &bytes);
+        active.session.submit(Input::WriteFile { name: name.clone(), bytes });
     }
     let folder = folder.unwrap_or_else(|| locale.text("save-simulated-home"));
     let id = if what == Saved::Steps {
@@ -152,7 +154,8 @@ fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
         "save-done"
     };
     let saved = locale.sentence(id, &[("files", &name), ("folder", &folder)]);
-    Ok(if has_placeholders { format!("{saved} {}", locale.text("save-withheld")) } else { saved })
+    super::leaving::note_saved(ui, what, is_of_failure);
+    Ok(super::computer::with_caution(saved, &[written], &ui.locale))
 }
 
 /// Carries out a line if it is one of the lab's words, and returns whether it is.

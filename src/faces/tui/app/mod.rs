@@ -60,6 +60,7 @@ pub mod keyboard;
 pub(crate) mod lab;
 pub mod language;
 pub(crate) mod layout;
+pub mod leaving;
 mod literal_keys;
 pub(crate) mod long_output;
 mod mouse;

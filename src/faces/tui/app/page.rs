@@ -44,7 +44,7 @@ impl App {
     pub fn go_home(&mut self) {
         self.cancel_loading();
         if self.ui.active.is_some() {
-            self.ui.execute(UiCommand::Leave);
+            super::leaving::leave(&mut self.ui, UiCommand::Leave);
         }
         self.ui.is_dirty = true;
         self.settle();

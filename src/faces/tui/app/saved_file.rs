@@ -1,5 +1,7 @@
 //! Runs the open experiment again when its file has been saved in another editor.
 
+use std::cell::Cell;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::lab::draft::{self, Mistake};
@@ -10,6 +12,7 @@ use podlab_app::state::origin::Origin;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::Scenario;
+use podlab_scenario::bundle::references;
 use podlab_scenario::experiment::{is_stepless, text_to_edit};
 use podlab_session::Session;
 
@@ -17,6 +20,43 @@ use super::ui::Ui;
 use super::{App, lab};
 use crate::screen::confirm::Confirm;
 use crate::screen::ui_command::UiCommand;
+
+/// Tells the code that watches files that the user has opened another experiment file.
+#[derive(Clone, Default)]
+pub struct OpenedSignal(Rc<Cell<bool>>);
+
+impl OpenedSignal {
+    /// It reports only the scenarios that are opened from now on.
+    #[must_use]
+    pub fn of(app: &App) -> Self {
+        let signal = app.ui.opened_signal.clone();
+        signal.0.set(false);
+        signal
+    }
+
+    pub(super) fn raise_for(&self, opened: &Scenario) {
+        self.0.set(is_experiment_file(opened));
+    }
+
+    /// Returns whether a scenario was opened since the last call.
+    #[must_use]
+    pub fn take(&self) -> bool {
+        self.0.take()
+    }
+}
+
+/// Returns the path of the open experiment, if it was loaded from the user's disk.
+#[must_use]
+pub fn path(app: &App) -> Option<Arc<str>> {
+    let ui = &app.ui;
+    let opened = &ui.origin.as_ref()?.opened;
+    let is_own = ui.active.is_some() && ui.class.is_none() && !ui.attempts.is_viewing;
+    (is_own && is_experiment_file(opened)).then(|| Arc::clone(&opened.source))
+}
+
+fn is_experiment_file(scenario: &Scenario) -> bool {
+    is_stepless(scenario) && references::has_folder(scenario)
+}
 
 /// `file` is the name under which the experiment was loaded, and `saved` is what it says now. Nothing
 /// happens if the user has gone on to another scenario.

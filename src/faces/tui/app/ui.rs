@@ -32,7 +32,9 @@ use super::computer::Computer;
 use super::home::{self, HomeState};
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
+use super::leaving::{self, Leaving};
 use super::notifier::Notifier;
+use super::saved_file::OpenedSignal;
 use super::screen_stack::{LESSON_DEPTH, ScreenStack};
 use super::web::editor::OpenEditor;
 use super::{
@@ -57,6 +59,8 @@ pub(crate) struct Ui {
     pub(crate) notifier: Notifier,
     pub(crate) preview: Preview,
     pub(super) home: HomeState,
+    pub(super) leaving: Leaving,
+    pub(super) opened_signal: OpenedSignal,
     pub(crate) preferences: Preferences,
     pub(super) attempts: Attempts,
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
@@ -100,6 +104,8 @@ impl Ui {
             notifier: Notifier::default(),
             preview: Preview::default(),
             home: HomeState::default(),
+            leaving: Leaving::default(),
+            opened_signal: OpenedSignal::default(),
             preferences: Preferences::default(),
             attempts: Attempts::default(),
             loading: None,
@@ -326,7 +332,11 @@ impl Ui {
             UiCommand::SetLanguage(language) => self.choose_language(language),
             UiCommand::NextLanguage => self.choose_language(self.locale.next_language()),
             UiCommand::Class(command) => class_command::execute(self, command),
-            UiCommand::Quit => self.is_over = true,
+            UiCommand::Quit | UiCommand::Leave | UiCommand::Visit(_) => {
+                leaving::request(self, command)
+            }
+            UiCommand::SaveAndLeave(command) => leaving::save_and_leave(self, *command),
+            UiCommand::LeaveUnsaved(command) => leaving::leave(self, *command),
 
             UiCommand::Play(scenario) => {
                 let result = self.play(scenario);
@@ -353,8 +363,6 @@ impl Ui {
                 }
             }
             UiCommand::RunSavedFile(session) => super::saved_file::run(self, *session),
-            UiCommand::Leave if self.ends_on_leave => self.is_over = true,
-            UiCommand::Leave => self.leave(),
 
             UiCommand::Kubectl(line) => {
                 shell::run(self, &format!("kubectl {}", command_line::without_kubectl(&line)))
@@ -365,7 +373,6 @@ impl Ui {
             UiCommand::Interrupt => session_command::interrupt(self),
             UiCommand::InjectFault(fault) => session_command::inject(self, fault),
             UiCommand::Lab(command) => super::lab::execute(self, command),
-            UiCommand::Visit(name) => super::lab::visit(self, &name),
             UiCommand::FinishEdit(edited) => editing::finish(self, edited),
             UiCommand::Time(command) => session_command::change_time(self, &command),
             UiCommand::Travel(travel) => session_command::travel(self, travel),
@@ -468,6 +475,11 @@ impl Ui {
     }
 
     pub(super) fn attach_as(&mut self, mut session: Session, opening: Opening, origin: Origin) {
+        let earlier = self.origin.as_ref().filter(|_| self.active.is_some());
+        if earlier.is_none_or(|earlier| earlier.opened.source != origin.opened.source) {
+            self.opened_signal.raise_for(&origin.opened);
+        }
+
         self.close_attempt();
         demonstration::park(self);
         let is_demonstration = demonstration::begin(self, &session, opening);
@@ -573,7 +585,7 @@ impl Ui {
         self.settle();
     }
 
-    fn leave(&mut self) {
+    pub(super) fn leave(&mut self) {
         let session = self.active.as_ref().map(|active| &active.session);
         // A seat has no home to go to, so it gets its menu.
         if self.class.as_mut().is_some_and(|link| !link.leave_session(session)) {

@@ -68,7 +68,7 @@ impl Menu {
         Self { cursor: cursor.min(self.items.len().saturating_sub(1)), ..self }
     }
 
-    pub(super) fn with_question(self, question: String) -> Self {
+    pub(crate) fn with_question(self, question: String) -> Self {
         Self { question, ..self }
     }
 

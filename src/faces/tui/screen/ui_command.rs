@@ -50,6 +50,10 @@ pub enum UiCommand {
     RunSavedFile(Box<Session>),
     Leave,
     Quit,
+    /// Save the user's work, then execute this `Leave`, `Quit` or `Visit`.
+    SaveAndLeave(Box<Self>),
+    /// Execute this `Leave`, `Quit` or `Visit` although work is lost.
+    LeaveUnsaved(Box<Self>),
     /// Run kubectl with these arguments in a terminal that is free.
     Kubectl(String),
     Shell(ShellCommand),

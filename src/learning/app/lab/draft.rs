@@ -56,6 +56,13 @@ pub fn text(session: &Session) -> String {
     written(session).unwrap_or_else(|| text_to_edit(session.scenario()))
 }
 
+/// Whether the session plays the text as it is now.
+#[must_use]
+pub fn is_played(session: &Session) -> bool {
+    written(session)
+        .is_none_or(|text| load(FILE, &text).is_ok_and(|own| own.text == session.scenario().text))
+}
+
 /// That of a file which the learner has left in an attempt, and which could not be played.
 #[must_use]
 pub fn earlier_mistake(session: &Session, locale: &Locale) -> Option<Mistake> {

@@ -2,11 +2,11 @@
 
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::notification::Notification;
-use podlab_app::state::outgoing::{OutgoingFile, SecretFilter};
+use podlab_app::state::outgoing::{OutgoingFile, SaveFolder, SecretFilter};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
-use podlab_session::workstation::WordCall;
+use podlab_session::workstation::{HOME, WordCall};
 use podlab_session::{Branch, Input, Session};
 
 use super::{Outcome, Stage};
@@ -37,9 +37,12 @@ pub trait OwnFolder {
     fn read(&self, path: &str) -> Result<Option<Vec<u8>>, String>;
 
     fn write(&mut self, file: &OutgoingFile) -> Result<(), String>;
+
+    /// The folder of a file that is saved at this path. `None` if it cannot be read.
+    fn folder_of(&self, path: &str) -> Option<SaveFolder>;
 }
 
-/// The folder in which podlab was started. Nothing in it is read or replaced.
+/// The folder in which podlab was started. Nothing in it is replaced.
 pub trait StartFolder {
     fn name(&self) -> String;
 
@@ -47,6 +50,9 @@ pub trait StartFolder {
 
     /// Fails if the file exists.
     fn create(&self, file: &OutgoingFile) -> Result<(), String>;
+
+    /// `None` if it cannot be read.
+    fn open(&self) -> Option<SaveFolder>;
 }
 
 /// Where `save` puts files.
@@ -97,28 +103,84 @@ impl Destination {
         }
     }
 
-    /// Writes a file, and returns whether Secret values were withheld from it.
+    /// Writes a file, and returns it as it was written.
     pub(crate) fn write(
         &mut self,
         path: &str,
         content: &[u8],
         filter: &SecretFilter,
-    ) -> Result<bool, String> {
+    ) -> Result<OutgoingFile, String> {
         let replaced = match self {
             Self::Folder(followed) if !path.ends_with('/') => followed.folder.read(path)?,
             _ => None,
         };
-        let file = filter.apply(path, content, replaced.as_deref().unwrap_or_default());
-        let has_placeholders = file.has_placeholders();
+        let folder = match self {
+            Self::Nowhere | Self::Browser(_) => None,
+            Self::Start(folder) => folder.open(),
+            Self::Folder(followed) => followed.folder.folder_of(path),
+        };
+        let replaced = replaced.as_deref().unwrap_or_default();
+        let file = filter.apply(path, content, replaced, folder.as_ref());
 
         match self {
-            Self::Nowhere => return Ok(false),
+            Self::Nowhere => {}
             Self::Start(folder) => folder.create(&file)?,
             Self::Folder(followed) => followed.folder.write(&file)?,
-            Self::Browser(saved) => saved.push(file),
+            Self::Browser(saved) => saved.push(file.clone()),
         }
-        Ok(has_placeholders)
+        Ok(file)
     }
+
+    /// A path for a new file that replaces nothing. A number after the extension keeps a changed
+    /// copy of a manifest from being applied together with the original.
+    fn free_path(&self, path: &str) -> Option<String> {
+        let path = if self.is_folder() { path.to_owned() } else { path.replace('/', "-") };
+        let numbered = (1..10_000).map(|number| format!("{path}.{number}"));
+        std::iter::once(path.clone()).chain(numbered).find(|path| !self.has(path))
+    }
+
+    /// Whether the followed folder contains this file.
+    pub(super) fn contains(&self, path: &str, content: &[u8]) -> bool {
+        let Self::Folder(followed) = self else { return false };
+        followed.mirror.knows(path, content)
+            || followed.folder.read(path).is_ok_and(|now| now.as_deref() == Some(content))
+    }
+}
+
+/// Adds to the message about saved files what the user has to know before sharing them. It comes
+/// first, because the message may end with a command.
+pub(crate) fn with_caution(message: String, written: &[OutgoingFile], locale: &Locale) -> String {
+    if written.iter().any(OutgoingFile::has_copies) {
+        format!("{} {message}", locale.text("save-copied"))
+    } else if written.iter().any(OutgoingFile::has_placeholders) {
+        format!("{} {message}", locale.text("save-withheld"))
+    } else {
+        message
+    }
+}
+
+/// Saves files from the home folder without replacing any. Returns what to tell the user.
+pub(crate) fn save_as_new(ui: &mut Ui, files: &Files) -> Result<String, String> {
+    let Ui { computer, active: Some(active), origin: Some(origin), locale, .. } = ui else {
+        return Err(ui.locale.text("files-no-session"));
+    };
+    let folder = computer.destination.name(locale).ok_or_else(|| locale.text("save-nowhere"))?;
+    let filter = SecretFilter::new(origin, active.session.cluster());
+
+    let mut written = Vec::new();
+    for (path, content) in files {
+        // This applies the checks of `save`, such as for names that the computer treats specially.
+        own_files::to_save(active.session.cluster(), &[format!("{HOME}/{path}")])
+            .map_err(|error| error_text(&error, locale))?;
+        let free = computer.destination.free_path(path).ok_or_else(|| {
+            locale.sentence("save-only-new", &[("path", path), ("folder", &folder)])
+        })?;
+        written.push(computer.destination.write(&free, content, &filter)?);
+        computer.note_saved(path, content);
+    }
+
+    let names = Vec::from_iter(written.iter().map(|file| file.path().to_owned()));
+    Ok(with_caution(about(locale, "save-done", &names, &folder), &written, locale))
 }
 
 /// From now on files are saved in this folder, unless the app follows another.
@@ -345,15 +407,13 @@ fn try_save(
 
     let filter =
         SecretFilter::new(origin.as_ref().expect("a session is open"), active.session.cluster());
-    let mut has_placeholders = false;
+    let mut written = Vec::new();
     for (path, content) in &files {
-        has_placeholders |= computer.destination.write(path, content, &filter)?;
+        written.push(computer.destination.write(path, content, &filter)?);
+        computer.note_saved(path, content);
     }
 
-    let mut text = about(locale, "save-done", &names, &folder);
-    if has_placeholders {
-        text = format!("{text} {}", locale.text("save-withheld"));
-    }
+    let text = with_caution(about(locale, "save-done", &names, &folder), &written, locale);
     // The mirror has to see that both sides agree before either changes again.
     look_now(ui);
     Ok(Outcome::Done(vec![call.reply(0, format!("{text}\n"))]))
@@ -386,7 +446,7 @@ fn error_text(error: &SaveError, locale: &Locale) -> String {
 }
 
 /// A text about some files, which are counted if they are many.
-fn about(locale: &Locale, id: &str, names: &[String], folder: &str) -> String {
+pub(crate) fn about(locale: &Locale, id: &str, names: &[String], folder: &str) -> String {
     let files = match names.len() {
         1..=NAMES_MAX => names.join(", "),
         count => locale.with("files-count", &[("count", count.into())]),

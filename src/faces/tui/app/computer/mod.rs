@@ -9,6 +9,7 @@ mod files;
 
 use podlab_app::screen_name::ScreenName;
 use podlab_engine::SortedSet;
+use podlab_scenario::own_files::Files;
 use podlab_scenario::words::wanted_url;
 use podlab_session::workstation::WordCall;
 use podlab_session::{Branch, Input};
@@ -21,11 +22,13 @@ pub use downloads::{DownloadError, Downloader, download_with};
 pub use files::{
     OwnFolder, StartFolder, add_files, follow_folder, save_by_download, save_in, take_saved,
 };
-pub(crate) use files::{look_now, tick};
+pub(crate) use files::{about, look_now, save_as_new, tick, with_caution};
 
 #[derive(Default)]
 pub(crate) struct Computer {
     pub(super) destination: files::Destination,
+    /// The files of the home folder as they were last saved.
+    saved: Files,
     downloader: Option<Box<dyn Downloader>>,
     /// Those from which the learner has allowed downloads in this session.
     allowed_sites: SortedSet<String>,
@@ -86,6 +89,16 @@ impl Computer {
         if let Some(Pending { wait: Wait::Answer(_, chosen), .. }) = &mut self.pending {
             *chosen = Some(option);
         }
+    }
+
+    pub(super) fn note_saved(&mut self, path: &str, content: &[u8]) {
+        self.saved.insert(path.to_owned(), content.to_vec().into());
+    }
+
+    /// Whether this file of the home folder is on the computer too.
+    pub(super) fn has_saved(&self, path: &str, content: &[u8]) -> bool {
+        self.saved.get(path).is_some_and(|saved| **saved == content)
+            || self.destination.contains(path, content)
     }
 
     pub(super) fn begin_session(&mut self) {
