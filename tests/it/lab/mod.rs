@@ -7,6 +7,7 @@ mod board;
 mod catalogue;
 mod command;
 mod comparisons;
+mod doubtful_checks;
 mod experiments;
 mod judge;
 mod live_edits;

@@ -40,6 +40,38 @@ fn failed_requests_are_not_measured_for_a_database_that_nobody_calls() {
     assert_eq!((code, &entry["expectations"][0]["measured"]), (1, &Value::Null));
 }
 
+/// The exit code, and the number of warnings, when a Redis that nobody calls is stopped.
+fn without_cache(site: &str, spec: &str) -> (i32, usize) {
+    let manifests = [
+        deployment("site", site, ""),
+        service("site", "ClusterIP", 80),
+        deployment("kv", "image: 'redis:7'", ""),
+        service("kv", "ClusterIP", 6379),
+    ];
+    let text = experiment_with(&format!("duration: 20s\n  {spec}"), &manifests);
+    let (code, report) = report(&text, "");
+    (code, report["warnings"].as_array().unwrap().len())
+}
+
+#[test]
+fn a_simulated_site_survives_the_loss_of_a_cache_that_it_does_not_call() {
+    let spec = "timeline: [{at: 2s, break: database-down, expect: {requestsLost: 0}}]";
+    assert_eq!(without_cache("image: nginx", spec), (0, 1));
+}
+
+#[slow]
+#[test]
+fn an_uncalled_cache_is_unmeasured_only_if_a_placeholder_might_call_it() {
+    let placeholder = "image: 'corp/site:2', ports: [{containerPort: 80}]";
+    let whole = "expect: {requestsLost: 0}\n  timeline: [{at: 2s, break: database-down}]";
+    let with_calls = format!("workloads: {{site: {{calls: []}}}}\n  {whole}");
+
+    assert_eq!(without_cache("image: nginx", whole), (0, 1));
+    assert_eq!(without_cache(placeholder, whole), (1, 0));
+    assert_eq!(without_cache(placeholder, &with_calls), (0, 1));
+    assert_eq!(without_cache("image: nginx", "timeline: [{at: 2s, break: database-down}]"), (0, 0));
+}
+
 #[slow]
 #[test]
 fn a_pod_on_a_partitioned_node_is_not_available() {

@@ -48,7 +48,7 @@ pub(crate) fn run(
     let reports: Vec<_> =
         args.report.iter().map(|it| ReportPath::new(it)).collect::<Result<_, _>>()?;
     let mut warnings = Vec::new();
-    for finding in lint(scenario) {
+    for finding in lint::before_run(scenario) {
         if finding.path.starts_with("spec.variants") {
             return Err(Failure::input(as_load_error(finding)));
         } else if finding.path.contains("timeline") {

@@ -4,6 +4,7 @@
 use podlab_lab::{
     Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict, Warning,
 };
+use podlab_scenario::goal::Doubt;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax};
 
@@ -340,10 +341,9 @@ pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
 #[must_use]
 pub fn warnings(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
     let of_file = programme.warnings.iter().map(|own| warning(locale, own, ""));
-    let of_entries = programme
-        .items
-        .iter()
-        .filter_map(|item| Some(warning(locale, &item.warning()?, &clock(item))));
+    let of_entries = programme.items.iter().flat_map(|item| {
+        item.warnings().into_iter().map(move |own| warning(locale, &own, &clock(item)))
+    });
     of_file.chain(of_entries).collect()
 }
 
@@ -355,6 +355,8 @@ fn warning(locale: &Locale, warning: &Warning, clock: &str) -> Sentence {
         Warning::StillWaiting => ("still-waiting", "", ""),
         Warning::AfterFailedCommand => ("after-failed-command", "", ""),
         Warning::UnknownNamespace(name) => ("unknown-namespace", name.as_str(), ""),
+        Warning::Doubtful(doubt) => doubt_wording(doubt),
+        Warning::Unreached(name) => ("unreached", &**name, ""),
         Warning::LateQuota(name) => ("late-quota", &**name, ""),
         Warning::OutdatedCall { workload, setting } => {
             ("outdated-call", &**workload, setting.as_str())
@@ -365,6 +367,21 @@ fn warning(locale: &Locale, warning: &Warning, clock: &str) -> Sentence {
     };
     let values = [("clock", clock), ("name", name), ("detail", detail)];
     Sentence::new(locale.sentence(&format!("experiment-warning-{id}"), &values), Meaning::Warning)
+}
+
+/// Returns the end of the message ID, and the message's `name` and `detail`.
+fn doubt_wording(doubt: &Doubt) -> (&'static str, &str, &str) {
+    match doubt {
+        Doubt::ImpossibleValue { value, meant: None } => ("impossible-value", value, ""),
+        Doubt::ImpossibleValue { value, meant: Some(meant) } => ("misspelt-value", value, meant),
+        Doubt::NotBase64 => ("not-base64", "", ""),
+        Doubt::StringData => ("string-data", "", ""),
+        Doubt::OtherStatus { object, status } => ("other-status", object, status),
+        Doubt::NoPods { object } => ("no-pods", object, ""),
+        Doubt::NotStarted { object } => ("not-started", object, ""),
+        Doubt::OtherKind { object, found } => ("other-kind", object, found),
+        Doubt::EmptyList => ("empty-list", "", ""),
+    }
 }
 
 /// What the visitors have lost in all, and the [`conclusion`].

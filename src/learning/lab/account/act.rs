@@ -7,6 +7,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Plan, Symptom, Target};
+use podlab_scenario::format::ScenarioSpec;
 
 use super::attribution::Spell;
 use super::ending::CALM;
@@ -120,6 +121,23 @@ impl Act {
     /// Whether the workload was there to be called, and nobody called it.
     pub(super) fn is_unreached(&self, workload: &ObjectKey) -> bool {
         self.backends.get(workload).is_some_and(|backend| !backend.is_reached)
+    }
+
+    /// Whether the real application might call the workload, although the simulated one does not.
+    pub(super) fn may_miss_calls_to(&self, workload: &ObjectKey) -> bool {
+        self.backends.iter().any(|(key, backend)| {
+            if key == workload { backend.is_entry_point } else { backend.has_guessed_calls }
+        })
+    }
+
+    /// Notes the placeholders whose `calls` the scenario lists.
+    pub(crate) fn with_written_calls(mut self, spec: &ScenarioSpec) -> Self {
+        for (key, backend) in Arc::make_mut(&mut self.backends).iter_mut() {
+            let names = [key.name.to_string(), format!("{}/{}", key.namespace, key.name)];
+            let mut written = names.iter().filter_map(|name| spec.workloads.get(name));
+            backend.has_guessed_calls &= !written.any(|workload| workload.calls.is_some());
+        }
+        self
     }
 
     /// Whether it is a failure that has to be repaired, and has not been by then.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::ObjectKey;
 use podlab_scenario::failure::{Cost, Symptom, Target};
+use podlab_scenario::goal::Doubt;
 
 use super::attribution::Spell;
 use super::ending::{Course, Ending};
@@ -74,7 +75,7 @@ pub enum Unmeasured {
     NeverComplete,
     StillRuns,
     NoVisitors,
-    /// No request reaches what was broken.
+    /// No request reaches what was broken, although the real application might send some.
     Unreached,
     NoWorkload,
     NoStop,
@@ -108,6 +109,10 @@ pub enum Warning {
     UnknownNamespace(String),
     /// A check follows a command that failed.
     AfterFailedCommand,
+    /// A check holds, but may prove nothing.
+    Doubtful(Doubt),
+    /// An expectation about requests is met, but no request reaches the broken workload.
+    Unreached(Arc<str>),
     /// A stand-in still calls the address that this setting had at the start.
     OutdatedCall { workload: Arc<str>, setting: String },
     /// A stand-in got no answer from this Service at the start, and does without it.
@@ -249,7 +254,8 @@ fn requests_lost(share: &Share<'_>, watched: Period, focus: Option<&ObjectKey>) 
     } else if share.recording.requests_in(watched).sent == 0 {
         Some(Unmeasured::NoVisitors)
     } else {
-        unreached(share, focus).map(|_| Unmeasured::Unreached)
+        let uncertain = unreached(share, focus).filter(|key| share.act.may_miss_calls_to(key));
+        uncertain.map(|_| Unmeasured::Unreached)
     };
 
     Measure {

@@ -6,6 +6,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 use podlab_scenario::failure::{Plan, Progress, Repair, TimedFailure};
+use podlab_scenario::format::{Expectation, ScenarioSpec};
 use podlab_scenario::goal::check::{self, Checked};
 use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
@@ -59,6 +60,7 @@ enum State {
 
 /// What an entry reads and writes at one observation.
 pub(super) struct Stage<'a> {
+    pub(super) spec: &'a ScenarioSpec,
     pub(super) schedule: &'a Schedule,
     pub(super) lesson: Option<&'a Lesson>,
     pub(super) started_at: SimTime,
@@ -163,7 +165,7 @@ impl Item {
     }
 
     fn act(&mut self, at: SimTime, stage: &mut Stage<'_>) -> Act {
-        let act = Act::new(at, stage.recorder, stage.cluster);
+        let act = Act::new(at, stage.recorder, stage.cluster).with_written_calls(stage.spec);
         self.earlier.clone_from(&act.earlier);
 
         match (&self.cue.deed, &self.failure) {
@@ -406,18 +408,33 @@ impl Item {
             || has_harmed
     }
 
-    /// Returns its warning once it is over, unless its expectations show that this was intended.
+    /// Returns its warnings once it is over.
     #[must_use]
-    pub fn warning(&self) -> Option<Warning> {
-        if let Some(checked) = self.checked().filter(|checked| checked.holds) {
-            let after_failure = self.follows_failed_command.then_some(Warning::AfterFailedCommand);
-            return checked
-                .unknown_namespace
-                .clone()
-                .map(Warning::UnknownNamespace)
-                .or(after_failure);
-        }
+    pub fn warnings(&self) -> Vec<Warning> {
+        let Some(checked) = self.checked().filter(|checked| checked.holds) else {
+            let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
+            return self.account_warning().into_iter().chain(unreached).collect();
+        };
 
+        // The namespace explains why there was nothing to check.
+        if let Some(namespace) = &checked.unknown_namespace {
+            return vec![Warning::UnknownNamespace(namespace.clone())];
+        }
+        let after_failure = self.follows_failed_command.then_some(Warning::AfterFailedCommand);
+        checked.doubts.iter().cloned().map(Warning::Doubtful).chain(after_failure).collect()
+    }
+
+    /// Warns if `expected` limits requests, and they were measured although none reached the target.
+    pub(super) fn unreached_warning(&self, expected: &Expectation) -> Option<Warning> {
+        let account = self.account().filter(|_| self.is_over())?;
+        let workload = account.unreached.as_ref()?;
+        let limits_requests = expected.requests_lost.is_some() || expected.latency_p99.is_some();
+        (limits_requests && account.outcome.requests_lost.value() == Ok(0))
+            .then(|| Warning::Unreached(workload.name.clone()))
+    }
+
+    /// Returns the warning of its account, unless its expectations show that this was intended.
+    fn account_warning(&self) -> Option<Warning> {
         let warning = self.account().filter(|_| self.is_over())?.warning.clone()?;
         let is_meant_to_fail = self.cue.expect.is_some_and(|expect| {
             expect.recovered == Some(false) || expect.check_failed == Some(true)

@@ -227,6 +227,19 @@ impl Programme {
             }
         }
         self.whole = Some(whole);
+        self.warnings.extend(self.unreached_warning());
+    }
+
+    /// Warns if `spec.expect` limits requests, and none reached the target of any failure.
+    fn unreached_warning(&self) -> Option<Warning> {
+        let expected = self.expected?;
+        let failures = self.items.iter().filter(|item| item.is_failure() && !item.only_looks());
+        let each: Vec<_> =
+            failures.map(|item| item.unreached_warning(&expected)).collect::<Option<_>>()?;
+
+        let is_new =
+            |warning: &Warning| !self.items.iter().any(|item| item.warnings().contains(warning));
+        each.into_iter().find(is_new)
     }
 
     fn ask_why(&mut self, cluster: &Cluster) {
@@ -341,9 +354,10 @@ impl Programme {
         }
 
         let known = self.acts.len();
-        let Self { recorder, acts, items, started_at, model, .. } = self;
+        let Self { recorder, acts, items, started_at, model, scenario, .. } = self;
 
         let mut stage = item::Stage {
+            spec: ScenarioSpec::of(scenario),
             schedule,
             lesson,
             cluster,

@@ -3,11 +3,12 @@
 use podlab_cluster::Cluster;
 use podlab_cluster::trace::contacts_of;
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
-use podlab_explain::diagnosis::{self, Health, diagnose};
+use podlab_explain::diagnosis::{self, Health, diagnose, stand_in_images};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
-use podlab_scenario::failure::workload_of;
+use podlab_scenario::assumptions::visitors;
+use podlab_scenario::failure::{is_database, workload_of};
 
 use super::pods::Pods;
 use super::store::Write;
@@ -34,6 +35,10 @@ pub(crate) struct Backend {
     pub(crate) services: SortedSet<ObjectKey>,
     /// Whether anybody has called it recently.
     pub(crate) is_reached: bool,
+    /// Whether it is open to clients outside the cluster, and is not a database.
+    pub(crate) is_entry_point: bool,
+    /// Whether it runs a placeholder, whose real image may make calls that podlab cannot detect.
+    pub(crate) has_guessed_calls: bool,
 }
 
 pub(super) struct Endpoint {
@@ -130,6 +135,7 @@ impl Services {
 
     pub(super) fn backends(&self, cluster: &Cluster, pods: &Pods) -> SortedMap<ObjectKey, Backend> {
         let called = called_addresses(cluster);
+        let entrances = visitors::entrances(cluster);
         let mut backends: SortedMap<ObjectKey, Backend> = SortedMap::new();
         for (key, slices) in &self.slices {
             let service = cluster.object(key);
@@ -142,6 +148,10 @@ impl Services {
                 let backend = backends.entry(workload_of(&known.pod)).or_default();
                 backend.is_reached |= is_called || called.contains(known.pod.ip());
                 backend.services.insert(key.clone());
+                if !is_database(&known.pod) {
+                    backend.is_entry_point |= entrances.contains(key);
+                    backend.has_guessed_calls |= !stand_in_images(cluster, &known.pod).is_empty();
+                }
             }
         }
         backends

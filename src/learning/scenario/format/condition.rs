@@ -6,6 +6,7 @@ use podlab_model::{Kind, Quantity, suggest};
 
 use super::field_path::{FieldPath, ValueType};
 use crate::goal::field::Field;
+use crate::goal::possible_values::{CORDONED, STATUSES};
 use crate::goal::target::{Lookup, Target};
 use crate::goal::{ObservedObjects, Reading};
 
@@ -13,30 +14,6 @@ const ABSENT: &str = "absent";
 const PRESENT: &str = "present";
 /// The longer ones come first, since `>=` begins with `>`.
 const OPERATORS: [&str; 6] = [">=", "<=", "!=", "==", ">", "<"];
-
-/// What the column STATUS can show for the kinds where that is a short list. A node's may be followed
-/// by `,SchedulingDisabled`. Source: `pkg/printers/internalversion/printers.go`.
-const STATUSES: [(Kind, &[&str]); 5] = [
-    (Kind::Namespace, &["Active", "Terminating"]),
-    (Kind::Node, &["Ready", "NotReady", "Unknown"]),
-    (Kind::PersistentVolumeClaim, &["Pending", "Bound", "Lost", "Terminating"]),
-    (
-        Kind::PersistentVolume,
-        &["Pending", "Available", "Bound", "Released", "Failed", "Terminating"],
-    ),
-    (
-        Kind::Job,
-        &[
-            "Running",
-            "Complete",
-            "Failed",
-            "Suspended",
-            "Terminating",
-            "FailureTarget",
-            "SuccessCriteriaMet",
-        ],
-    ),
-];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
@@ -110,6 +87,15 @@ impl Condition {
         let mut comparison = Comparison::of(&condition.expected);
         let value_type = adapt(&field, target, value_type, &mut comparison)?;
         condition.expression = comparison.expression(&call, name, value, value_type)?;
+
+        // A cordon does not revive a node. `Ready` stays exact, so that it detects a cordon.
+        let may_be_node = target.kinds().contains(&Kind::Node);
+        let Comparison { operator, operand } = comparison;
+        if field == Field::Status && may_be_node && matches!(&*operand, "NotReady" | "Unknown") {
+            let negation = if operator == "!=" { "!" } else { "" };
+            condition.expression =
+                format!("{negation}({call} in ['{operand}', '{operand}{CORDONED}'])");
+        }
         Ok(condition)
     }
 
@@ -239,7 +225,7 @@ fn adapt(
 fn check_status(kind: Option<Kind>, status: &str) -> Result<(), String> {
     let listed = STATUSES.iter().find(|(own, _)| Some(*own) == kind);
     match listed {
-        Some((kind, all)) if !all.contains(&status.trim_end_matches(",SchedulingDisabled")) => {
+        Some((kind, all)) if !all.contains(&status.trim_end_matches(CORDONED)) => {
             Err(format!("a {} is never `{status}`; kubectl prints {}", kind.name(), all.join(", ")))
         }
         _ if kind == Some(Kind::Pod) && status == "Ready" => {

@@ -4,6 +4,7 @@ use podlab_cluster::Cluster;
 use podlab_model::{Kind, ObjectKey};
 
 use super::breakdown::{Breakdown, PartValue, conditions, last_call};
+use super::doubt::{self, Doubt};
 use super::expression::Expression;
 use super::field::Reading;
 use super::resolver::Resolver;
@@ -17,6 +18,8 @@ pub struct Checked {
     pub is_vacuous: bool,
     /// A namespace that it names, and that does not exist.
     pub unknown_namespace: Option<String>,
+    /// Why it may prove nothing, if it holds.
+    pub doubts: Vec<Doubt>,
     /// Its parts, each as `SOURCE: VALUE`.
     pub values: Vec<String>,
     /// The conditions of a plain check that do not hold.
@@ -47,10 +50,14 @@ pub fn evaluate(
     let observed = &lesson.observed().widened_for(&expression, cluster);
     let resolver = &Resolver { cluster, observed, arrived_at: lesson.arrived_at() };
 
-    match check {
-        Check::Expression(source) => evaluate_expression(source, &expression, resolver, hide),
-        Check::Conditions(conditions) => Ok(evaluate_conditions(conditions, resolver, hide)),
+    let mut checked = match check {
+        Check::Expression(source) => evaluate_expression(source, &expression, resolver, hide)?,
+        Check::Conditions(conditions) => evaluate_conditions(conditions, resolver, hide),
+    };
+    if checked.holds && !checked.is_vacuous {
+        checked.doubts = doubt::about(&expression, resolver, lesson.scenario());
     }
+    Ok(checked)
 }
 
 /// The first condition that keeps a step's goal from being reached, if its author has left the
@@ -98,6 +105,7 @@ fn evaluate_conditions(
         holds: violations.is_empty(),
         is_vacuous: false,
         unknown_namespace: namespaces.find(|name| !has_namespace(resolver.cluster, name)),
+        doubts: Vec::new(),
         values: values.collect(),
         violations,
     }
@@ -161,6 +169,7 @@ fn evaluate_expression(
         holds,
         is_vacuous,
         unknown_namespace,
+        doubts: Vec::new(),
         values: values.collect(),
         violations: Vec::new(),
     })

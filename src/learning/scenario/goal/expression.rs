@@ -15,10 +15,13 @@ use podlab_model::{Kind, Meta, Pod};
 use super::breakdown::PartValue;
 use super::call::{self, Argument, Call, PodFilter};
 use super::demands::{self, Demand};
+use super::doubt::Doubt;
 use super::environment::ENVIRONMENT;
 use super::field::Field;
 use super::resolver::Resolver;
+use super::target::Target;
 use super::type_check::TypeCheck;
+use super::{possible_values, without_pods};
 use crate::lesson::Lesson;
 use crate::scoring::Scoring;
 
@@ -120,6 +123,29 @@ impl Expression {
         }
     }
 
+    pub(super) fn trees(&self) -> impl Iterator<Item = &IdedExpr> {
+        self.programs().iter().map(|program| program.expression())
+    }
+
+    /// Its comparisons with a value that cannot occur.
+    pub(crate) fn impossible_values(&self) -> Vec<Doubt> {
+        let mut doubts = Vec::new();
+        for tree in self.trees() {
+            possible_values::collect(tree, &[], &mut doubts);
+        }
+        doubts
+    }
+
+    /// The objects that it requires to be absent.
+    pub(crate) fn absences(&self) -> impl Iterator<Item = Target> {
+        self.trees().flat_map(without_pods::absences)
+    }
+
+    /// Whether these expressions test Pods, and all hold if there are none.
+    pub(crate) fn hold_without_pods(all: &[&Self]) -> bool {
+        without_pods::holds_without_pods(all.iter().flat_map(|expression| expression.trees()))
+    }
+
     pub(crate) fn kinds(&self) -> impl Iterator<Item = Kind> {
         self.dependencies.kinds.iter().copied()
     }
@@ -214,6 +240,16 @@ impl Expression {
         self.run(resolver).0
     }
 
+    /// Evaluates a tree that calls no other podlab functions than this expression does.
+    pub(super) fn value_of_part(&self, part: &IdedExpr, resolver: &Resolver<'_>) -> PartValue {
+        let mut context = Context::with_env(Arc::clone(&ENVIRONMENT));
+        if let Err(error) = register_functions(&mut context, &self.dependencies.functions) {
+            return PartValue::Broken(error);
+        }
+        context.set_variable_resolver(resolver);
+        value_of(part, &context)
+    }
+
     fn run(&self, resolver: &Resolver<'_>) -> (PartValue, Vec<usize>) {
         let mut context = Context::with_env(Arc::clone(&ENVIRONMENT));
         if let Err(error) = register_functions(&mut context, &self.dependencies.functions) {
@@ -222,11 +258,12 @@ impl Expression {
         context.set_variable_resolver(resolver);
 
         match &self.body {
-            Body::Whole(program) => (value_of(program, &context), Vec::new()),
+            Body::Whole(program) => (value_of(program.expression(), &context), Vec::new()),
             // A part that cannot be evaluated does not hold: it may have read what a learner wrote.
             Body::Parts(programs, scoring) => {
-                let fails =
-                    |index: &usize| value_of(&programs[*index], &context) != PartValue::Flag(true);
+                let fails = |index: &usize| {
+                    value_of(programs[*index].expression(), &context) != PartValue::Flag(true)
+                };
                 let most = if *scoring == Scoring::Independent { programs.len() } else { 1 };
                 let failing: Vec<usize> = (0..programs.len()).filter(fails).take(most).collect();
                 (PartValue::Flag(failing.is_empty()), failing)
@@ -235,8 +272,8 @@ impl Expression {
     }
 }
 
-fn value_of(program: &Program, context: &Context<'_, '_>) -> PartValue {
-    match Value::resolve_val(program.expression(), context) {
+fn value_of(tree: &IdedExpr, context: &Context<'_, '_>) -> PartValue {
+    match Value::resolve_val(tree, context) {
         Ok(value) => match (value.downcast_ref::<CelBool>(), argument(&*value)) {
             (Some(flag), _) => PartValue::Flag(*flag.inner()),
             (_, Some(Argument::Number(number))) => PartValue::Number(number),

@@ -13,7 +13,7 @@ use super::observed_objects::ObservedObjects;
 use super::target::{Lookup, Target};
 use crate::failure::workload_of;
 
-const WORKLOADS: [Kind; 6] = [
+pub(super) const WORKLOADS: [Kind; 6] = [
     Kind::Deployment,
     Kind::StatefulSet,
     Kind::DaemonSet,
@@ -81,6 +81,12 @@ impl Field {
     /// The kinds of the target that have this field.
     pub(crate) fn kinds_of(&self, target: &Target) -> Vec<Kind> {
         target.kinds().into_iter().filter(|kind| self.applies_to(*kind)).collect()
+    }
+
+    /// The JSON pointer of a path. A computed field has none.
+    pub(super) fn pointer(&self) -> Option<String> {
+        let Self::Path(path) = self else { return None };
+        Some(pointer_of_field(path))
     }
 
     /// The kind of the other objects from which it is computed.
@@ -151,7 +157,10 @@ fn count(number: usize) -> Reading {
 }
 
 /// The Pod itself, or those Pods of a workload that are not being deleted.
-fn pods_of<'o>(object: &Object, observed: &'o ObservedObjects) -> impl Iterator<Item = &'o Pod> {
+pub(super) fn pods_of<'o>(
+    object: &Object,
+    observed: &'o ObservedObjects,
+) -> impl Iterator<Item = &'o Pod> {
     let key = object.key();
     let uid = object.uid().to_owned();
     let all = observed.list(Kind::Pod, "").filter_map(|found| found.object.get::<Pod>());

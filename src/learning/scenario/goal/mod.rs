@@ -10,6 +10,7 @@
 //! Reading order: [`expression`], `environment`, `functions`, [`call`], `type_check`, [`observed_objects`],
 //! `object_value`, [`container_exit`], `scripts`, `rights`, `resolver`, [`cached_expression`], [`breakdown`],
 //! `mismatch`, `demands`, `looked_at`. Plain checks use `target`, `field` and [`check`].
+//! `doubt` finds the checks that prove nothing, with `syntax`, `possible_values`, `namesake` and `without_pods`.
 
 pub mod breakdown;
 pub mod cached_expression;
@@ -17,6 +18,7 @@ pub mod call;
 pub mod check;
 pub mod container_exit;
 mod demands;
+mod doubt;
 mod environment;
 pub mod expression;
 pub(crate) mod field;
@@ -25,19 +27,24 @@ mod hall_value;
 mod looked_at;
 mod machine_value;
 mod mismatch;
+pub(crate) mod namesake;
 mod object_value;
 pub mod observed_objects;
+pub(crate) mod possible_values;
 mod resolver;
 mod rights;
 mod scripts;
+mod syntax;
 pub(crate) mod target;
 mod type_check;
+mod without_pods;
 
 pub use breakdown::{Breakdown, Part, PartValue};
 pub use cached_expression::CachedExpression;
 pub use call::{FUNCTIONS, Function};
 pub use container_exit::{ContainerExit, ContainerExits};
 pub(crate) use demands::Demand;
+pub use doubt::Doubt;
 pub use expression::{Expression, ExpressionError, Verdict};
 pub use field::Reading;
 pub use looked_at::{LookedAt, looked_at_by_unmet};

@@ -1,5 +1,7 @@
 //! The object that a plain check names: `web`, `deployment/web` or `shop/deployment/web`.
 
+use std::fmt;
+
 use podlab_model::{Kind, Object, suggest};
 
 use super::observed_objects::ObservedObjects;
@@ -75,6 +77,14 @@ impl Target {
             }
             Some(_) => Lookup::Ambiguous,
         }
+    }
+}
+
+impl fmt::Display for Target {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let kind = self.kind.map(|kind| kind.info().singular);
+        let steps = [self.namespace.as_deref(), kind, Some(&self.name)];
+        formatter.write_str(&Vec::from_iter(steps.into_iter().flatten()).join("/"))
     }
 }
 

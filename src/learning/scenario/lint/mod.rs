@@ -1,10 +1,11 @@
 //! Checks a scenario beyond its schema. Each finding has a place in the file and a suggestion.
 //!
-//! Reading order: [`finding`], `texts`, `commands`, `timeline`, `manifests`, `needs`, `references`, `names`, `goals`.
+//! Reading order: [`finding`], `texts`, `commands`, `timeline`, `manifests`, `needs`, `references`, `names`, `goals`, `doubts`.
 //! [`course`] checks several lessons together, and [`story`] one command that a text shows.
 
 mod commands;
 pub mod course;
+mod doubts;
 mod failures;
 pub mod finding;
 mod goals;
@@ -63,6 +64,8 @@ const DEFINITIONS: [&str; 8] =
 enum Stage {
     Draft,
     Finished,
+    /// Like a draft. The run inspects its checks in the cluster, and reports its own doubts.
+    BeforeRun,
 }
 
 /// One run of the checks, with its findings so far.
@@ -103,6 +106,12 @@ pub fn mistakes(scenario: &Scenario) -> Vec<Finding> {
     let mut findings = check_at(Stage::Draft, scenario, &Gaps::default());
     findings.retain(|finding| !finding.is_about_outline());
     in_order(findings, &scenario.source)
+}
+
+/// Returns the mistakes of an experiment that its run does not report by itself.
+#[must_use]
+pub fn before_run(scenario: &Scenario) -> Vec<Finding> {
+    in_order(check_at(Stage::BeforeRun, scenario, &Gaps::default()), &scenario.source)
 }
 
 /// Checks only that its objects can be decoded, and set no field without an effect. What they refer
@@ -204,6 +213,7 @@ impl<'s> Lint<'s> {
                 self.names();
             }
             self.goals(has_definitions);
+            self.doubts(has_definitions);
         }
         if !self.gaps.touch_any(&["cluster", "images", "load"]) && !self.has_gap_in_host() {
             self.cluster();
