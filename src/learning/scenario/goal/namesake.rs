@@ -83,7 +83,7 @@ fn text_may_create(text: &str, kind: Kind, name: &str) -> bool {
     words.contains(&name)
         && words.windows(2).any(|pair| match pair[0] {
             "kind" | "create" => Kind::from_word(pair[1]) == Some(kind),
-            "run" => kind == Kind::Pod,
+            "run" => kind == Kind::Pod && (pair[1] == name || pair[1].starts_with('-')),
             "expose" => kind == Kind::Service,
             _ => false,
         })
