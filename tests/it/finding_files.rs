@@ -5,7 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
-use crate::harness::{podlab, slow};
+use crate::harness::{isolated, podlab, program, slow};
 
 const MANIFEST: &str = "\
 apiVersion: v1
@@ -20,6 +20,14 @@ fn write(folder: &Path, name: &str, text: &str) {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(path, text).unwrap();
+}
+
+/// The exit code and standard error.
+fn with_stderr(folder: &Path, line: &str) -> (i32, String) {
+    let mut command = isolated(program());
+    command.args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder);
+    let output = command.output().unwrap();
+    (output.status.code().unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
 /// Each package links to all others from its subfolder `links`.
@@ -40,12 +48,15 @@ fn workspace(packages: &[&str], links: &str) -> tempfile::TempDir {
 #[test]
 fn packages_that_link_to_each_other_do_not_stop_a_search() {
     let many = ["a", "b", "c", "d", "e", "f", "g", "h", "i"];
-    for (packages, links) in [(&many[..], "node_modules"), (&many[..3], "deps")] {
+    for (packages, links) in [(&many[..], "node_modules"), (&many[..], "deps")] {
         let folder = workspace(packages, links);
         write(folder.path(), "k8s/kustomization.yaml", "resources: [web.yaml]\n");
         for command in ["run .", "check .", "new lesson --from ."] {
             let (code, printed) = podlab(folder.path(), command);
             assert_eq!(code, 0, "{links}, {command}: {printed}");
+        }
+        if links == "deps" {
+            assert_eq!(with_stderr(folder.path(), "play --from . --plain"), (0, String::new()));
         }
 
         let folder = workspace(packages, links);
@@ -72,18 +83,22 @@ fn a_scenario_of_an_installed_package_is_not_the_users() {
 #[test]
 fn a_file_that_cannot_be_read_is_named_with_the_reason() {
     type Create = fn(&Path);
-    let cases: [(Create, &str); 4] = [
-        (|path| symlink("gone.yaml", path).unwrap(), "gone.yaml"),
-        (|path| symlink("bad.yaml", path).unwrap(), "symbolic links"),
-        (|path| File::create(path).unwrap().set_len(200 << 20).unwrap(), "too large"),
-        (|path| assert!(Command::new("mkfifo").arg(path).status().unwrap().success()), "regular"),
+    let cases: [(Create, &str, i32); 4] = [
+        (|path| symlink("gone.yaml", path).unwrap(), "gone.yaml", 0),
+        (|path| symlink("bad.yaml", path).unwrap(), "symbolic links", 2),
+        (|path| File::create(path).unwrap().set_len(200 << 20).unwrap(), "too large", 2),
+        (
+            |path| assert!(Command::new("mkfifo").arg(path).status().unwrap().success()),
+            "regular",
+            2,
+        ),
     ];
 
-    for (create, reason) in cases {
+    for (create, reason, check_code) in cases {
         let folder = tempfile::tempdir().unwrap();
         create(&folder.path().join("bad.yaml"));
         let reported_code = |command: &str| {
-            let (code, printed) = podlab(folder.path(), command);
+            let (code, printed) = with_stderr(folder.path(), command);
             let words = Vec::from_iter(printed.split_whitespace()).join(" ");
             assert!(words.contains("bad.yaml") && words.contains(reason), "{command}: {printed}");
             code
@@ -91,8 +106,11 @@ fn a_file_that_cannot_be_read_is_named_with_the_reason() {
         assert_eq!(reported_code("run ."), 2);
 
         write(folder.path(), "web.yaml", MANIFEST);
-        assert_eq!(reported_code("check ."), 2);
-        for command in ["run .", "break sigterm --from .", "new lesson --from ."] {
+        let (code, printed) = podlab(folder.path(), "check .");
+        assert!(code == check_code && printed.contains("bad.yaml"), "{printed}");
+        for command in
+            ["run .", "break sigterm --from .", "play --from . --plain", "new lesson --from ."]
+        {
             assert_eq!(reported_code(command), 0, "{command}: {reason}");
         }
     }
@@ -107,4 +125,93 @@ fn lessons_behind_a_link_to_another_folder_are_found() {
 
     let (code, printed) = podlab(folder.path(), "lint lessons");
     assert!(code != 0 && printed.contains("lessons/shared/flag.yaml"), "{printed}");
+}
+
+#[test]
+fn a_broken_link_is_only_a_warning_even_with_the_name_of_a_chart() {
+    let folder = workspace(&[], "");
+    symlink("gone", folder.path().join("k8s/Chart.yaml")).unwrap();
+
+    let (code, stderr) = with_stderr(folder.path(), "check .");
+    assert_eq!((code, stderr.matches("k8s/Chart.yaml").count()), (0, 1), "{stderr}");
+}
+
+#[slow]
+#[test]
+fn the_lock_of_an_editor_is_ignored() {
+    let folder = workspace(&[], "");
+    write(folder.path(), "lessons/flag.yaml", LESSON);
+    for lock in ["k8s/.#web.yaml", "lessons/.#flag.yaml"] {
+        symlink("ada@laptop.1234", folder.path().join(lock)).unwrap();
+    }
+
+    for command in ["check k8s", "run k8s", "new x --from k8s", "lint lessons", "test lessons"] {
+        let (code, printed) = podlab(folder.path(), command);
+        assert!(code == 0 && !printed.contains(".#"), "{command}: {printed}");
+    }
+}
+
+#[test]
+fn a_folder_is_searched_once_and_by_its_real_path() {
+    let folder = tempfile::tempdir().unwrap();
+    write(folder.path(), "real/flag.yaml", &LESSON.replace("steps:", "stpes:"));
+    write(folder.path(), "real/web.yaml", MANIFEST);
+    write(folder.path(), "course/real/index.json", "");
+    for link in ["alias", "synonym", "course/alias", "course/synonym"] {
+        symlink("real", folder.path().join(link)).unwrap();
+    }
+
+    for command in ["lint course", "check .", "lint ."] {
+        let (_, printed) = podlab(folder.path(), command);
+        let has_link = printed.contains("alias") || printed.contains("synonym");
+        assert!(printed.contains("real") && !has_link, "{command}: {printed}");
+    }
+}
+
+#[test]
+fn manifests_behind_a_link_to_a_hidden_folder_are_imported() {
+    let folder = tempfile::tempdir().unwrap();
+    write(folder.path(), ".store/web.yaml", MANIFEST);
+    symlink(".store", folder.path().join("k8s")).unwrap();
+
+    let (code, printed) = podlab(folder.path(), "new lesson --from .");
+    assert_eq!(code, 0, "{printed}");
+}
+
+#[slow]
+#[test]
+fn a_folder_below_node_modules_is_searched_if_it_is_named() {
+    let folder = tempfile::tempdir().unwrap();
+    let attempt = include_str!("released/b96d27fea/attempts/flag-1.jsonl");
+    write(folder.path(), "node_modules/course/one/flag.yaml", LESSON);
+    write(folder.path(), "node_modules/course/one/ada.jsonl", attempt);
+    write(folder.path(), "node_modules/app/k8s/web.yaml", MANIFEST);
+
+    for command in [
+        "lint node_modules",
+        "test node_modules/course",
+        "grade node_modules/course",
+        "check node_modules/app",
+        "run node_modules/app",
+    ] {
+        let (code, printed) = podlab(folder.path(), command);
+        assert_eq!(code, 0, "{command}: {printed}");
+    }
+}
+
+#[test]
+fn a_course_opens_with_a_warning_about_a_broken_link() {
+    let folder = tempfile::tempdir().unwrap();
+    let course = "\
+apiVersion: podlab.dev/v1
+kind: Course
+title: Flags
+chapters: [{title: First, lessons: [flag]}]
+";
+    write(folder.path(), "course/course.yaml", course);
+    write(folder.path(), "course/flag.yaml", LESSON);
+    symlink("gone", folder.path().join("course/bad.yaml")).unwrap();
+
+    let (code, stderr) = with_stderr(folder.path(), "play course --plain");
+    assert_eq!((code, stderr.matches("bad.yaml").count()), (0, 1), "{stderr}");
 }

@@ -47,9 +47,10 @@ mod fast_start;
 mod fetch;
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
-/// Exams with hosts and questions, their results and drills.
+/// Folders with links and unreadable files.
 #[cfg(unix)]
 mod finding_files;
+/// Exams with hosts and questions, their results and drills.
 mod full_exam;
 /// `podlab fuzz`, and some of its seeds.
 mod fuzz;

@@ -13,6 +13,7 @@ use podlab_lab::referring::SaveFolder;
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_scenario::Folder;
 use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
+use podlab_scenario::links::{self, BrokenLink, Links};
 
 use super::failure::Failure;
 use super::files::{broken_link, read_file};
@@ -25,25 +26,14 @@ pub fn open(path: &Path) -> Result<Folder, Failure> {
 
 /// Like [`open()`]; what is looked at through the folder is noted in `visits`.
 pub(super) fn open_with(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
-    open_disk(path, visits, BrokenLinks::Ignored)
-}
-
-/// Like [`open_with`], for a search that reports the manifests that it cannot read.
-pub(super) fn open_for_manifests(path: &Path, visits: Option<Visits>) -> Result<Folder, Failure> {
-    open_disk(path, visits, BrokenLinks::ManifestsListed)
-}
-
-fn open_disk(
-    path: &Path,
-    visits: Option<Visits>,
-    broken_links: BrokenLinks,
-) -> Result<Folder, Failure> {
     let name = path.display().to_string();
     let root = path.canonicalize().ok().filter(|root| root.is_dir());
     let problem = if path.is_file() { "it is a file, not a folder" } else { "no such folder" };
     let root = root.ok_or_else(|| Failure::input(format!("{name}: {problem}")))?;
-    let disk = Disk { root, visits, broken_links };
-    Ok(Folder::new(if name == "." { "" } else { &name }, Arc::new(disk)))
+
+    let disk = Arc::new(Disk { root, visits });
+    let folder = Folder::new(if name == "." { "" } else { &name }, Arc::<Disk>::clone(&disk));
+    Ok(links::with_links(folder, disk))
 }
 
 /// Whether `path` is a link to a folder that the way from `top` to it has already passed, or to one
@@ -114,14 +104,6 @@ struct Disk {
     /// Without links.
     root: PathBuf,
     visits: Option<Visits>,
-    broken_links: BrokenLinks,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum BrokenLinks {
-    Ignored,
-    /// Those with the name of a manifest count as files that cannot be read.
-    ManifestsListed,
 }
 
 impl Disk {
@@ -130,13 +112,6 @@ impl Disk {
         let path = self.root.join(path);
         if let Some(visits) = &self.visits {
             visits.note(&path);
-        }
-
-        if self.broken_links == BrokenLinks::ManifestsListed
-            && is_named_as_manifest(&path)
-            && let Some(error) = broken_link(&path)
-        {
-            return Err(FolderProblem::Unreadable(error.to_string()));
         }
 
         let real = path.canonicalize().map_err(problem)?;
@@ -157,19 +132,34 @@ impl FileStore for Disk {
     fn entries(&self, path: &str) -> Result<Vec<FolderEntry>, FolderProblem> {
         let folder = self.resolve(path)?;
         let mut entries = Vec::new();
+        let mut is_in_cycle = false;
 
         for entry in fs::read_dir(&folder).map_err(problem)? {
             let name = entry.map_err(problem)?.file_name().to_string_lossy().into_owned();
             let inner = podlab_scenario::folder::join(path, &name);
-            let is_loop =
-                leads_back(&self.root, &self.root.join(&inner)) && self.resolve(&inner).is_ok();
+            let loop_target = if leads_back(&self.root, &self.root.join(&inner)) {
+                self.resolve(&inner).ok()
+            } else {
+                None
+            };
+            is_in_cycle |= loop_target.as_ref().is_some_and(|target| !folder.starts_with(target));
 
-            if !is_loop && let Some(kind) = self.kind(&inner) {
+            if loop_target.is_none()
+                && let Some(kind) = self.kind(&inner)
+            {
                 entries.push(FolderEntry { name, kind });
             }
             if entries.len() > FOLDER_ENTRIES {
                 return Err(FolderProblem::TooManyEntries);
             }
+        }
+
+        // A copy of the folder follows every path, and packages that all link to each other have
+        // one for each of their orders. These links are still listed under the folder's real path.
+        if is_in_cycle {
+            entries.retain(|entry| {
+                entry.kind == EntryKind::File || !folder.join(&entry.name).is_symlink()
+            });
         }
         Ok(entries)
     }
@@ -185,9 +175,36 @@ impl FileStore for Disk {
     }
 }
 
+impl Links for Disk {
+    fn is_link(&self, path: &str) -> bool {
+        self.root.join(path).is_symlink()
+    }
+
+    fn real_path(&self, path: &str) -> Option<PathBuf> {
+        self.resolve(path).ok()
+    }
+
+    fn broken_manifests(&self, folder: &str) -> Vec<BrokenLink> {
+        // Listing the folder reports these errors.
+        let Ok(real) = self.resolve(folder) else { return Vec::new() };
+        let Ok(entries) = fs::read_dir(real) else { return Vec::new() };
+
+        let mut broken = Vec::new();
+        for entry in entries.flatten() {
+            let name = entry.file_name().to_string_lossy().into_owned();
+            if is_named_as_manifest(&name)
+                && let Some(error) = broken_link(&entry.path())
+            {
+                broken.push(BrokenLink { name, reason: error.to_string() });
+            }
+        }
+        broken
+    }
+}
+
 /// Hidden files do not count, since Emacs locks `NAME` with a broken link `.#NAME`.
-fn is_named_as_manifest(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
+pub(super) fn is_named_as_manifest(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
     !name.starts_with('.') && [".yaml", ".yml", ".json"].iter().any(|end| name.ends_with(end))
 }
 

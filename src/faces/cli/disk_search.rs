@@ -7,6 +7,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use podlab_engine::Sort;
 use podlab_scenario::folder::{EntryKind, FolderError, FolderProblem};
 use podlab_scenario::walk::{self, Entry, Tree};
 
@@ -14,10 +15,14 @@ use super::disk_folder::leads_back;
 use super::failure::Failure;
 
 /// The files with these extensions at any depth in a folder, in the order of their names. Broken
-/// links are included, so that reading them reports the problem.
+/// links are included, so that reading them reports the problem, except for editors' locks.
 pub(super) fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Failure> {
     let search = Search { top: folder };
-    let mut files = walk::files(&search, folder.to_owned()).map_err(Failure::input)?;
+    let mut files =
+        walk::files(&search, folder.to_owned()).map_err(|error| match error.problem {
+            FolderProblem::TooManyEntries => Failure::input(error),
+            _ => Failure::Io(io::Error::other(error)),
+        })?;
     files.retain(|path| {
         path.extension().is_some_and(|found| extensions.iter().any(|wanted| found == *wanted))
     });
@@ -34,18 +39,23 @@ impl Search<'_> {
         for entry in fs::read_dir(folder)? {
             let entry = entry?;
             let path = entry.path();
+            let name = entry.file_name().to_string_lossy().into_owned();
             let kind = match path.metadata() {
                 Ok(target) if target.is_dir() => EntryKind::Folder,
                 // Opening a named pipe would wait for a writer.
                 Ok(target) if !target.is_file() => continue,
+                // Emacs locks `NAME` with a broken link `.#NAME`.
+                Err(_) if name.starts_with(".#") => continue,
                 Ok(_) | Err(_) => EntryKind::File,
             };
 
             if kind == EntryKind::File || !leads_back(self.top, &path) {
-                let name = entry.file_name().to_string_lossy().into_owned();
                 entries.push(Entry { name, path, kind });
             }
         }
+
+        // Of several links to a folder, the first by name is followed.
+        entries.stable_sort_by(|one, other| one.path.cmp(&other.path));
         Ok(entries)
     }
 }
@@ -58,6 +68,14 @@ impl Tree for Search<'_> {
             path: self.name_of(folder),
             problem: FolderProblem::Unreadable(error.to_string()),
         })
+    }
+
+    fn is_link(&self, path: &PathBuf) -> bool {
+        path.is_symlink()
+    }
+
+    fn real_path(&self, path: &PathBuf) -> Option<PathBuf> {
+        path.canonicalize().ok()
     }
 
     fn name_of(&self, path: &PathBuf) -> String {

@@ -44,7 +44,9 @@ pub(super) fn read_file(path: &Path) -> io::Result<Vec<u8>> {
 /// `None` unless the path is a link to something that does not exist.
 pub(super) fn broken_link(path: &Path) -> Option<io::Error> {
     let target = path.read_link().ok()?;
-    let is_broken = path.metadata().is_err_and(|error| error.kind() == ErrorKind::NotFound);
+    let is_broken = path
+        .metadata()
+        .is_err_and(|error| matches!(error.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory));
     is_broken.then(|| {
         let message = format!("it is a link to {}, which does not exist", target.display());
         io::Error::new(ErrorKind::NotFound, message)

@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use podlab_import::{Dump, Import, Purpose, Values};
-use podlab_scenario::walk;
+use podlab_scenario::{Folder, walk};
 
 use super::failure::{Failure, warn};
-use super::files::{STDIN, broken_link, read_stdin_text, read_text};
+use super::files::{STDIN, read_stdin_text, read_text};
 use super::{disk_folder, import_context};
 
 /// So many lines of each list of the report are printed.
@@ -84,7 +84,7 @@ impl Origin {
         for source in &self.from {
             self.read(source, &mut dump)?;
             if source.is_dir() && source != "-" {
-                warn_of_broken_links(source)?;
+                warn_of_unreadable(&disk_folder::open(source)?);
             }
         }
         if !self.namespace.is_empty() {
@@ -115,13 +115,15 @@ impl Origin {
     }
 }
 
-/// The import itself does not see them, so that one does not stop a kustomization from being built.
-fn warn_of_broken_links(source: &Path) -> Result<(), Failure> {
-    let folder = disk_folder::open_for_manifests(source, None)?;
-    for path in walk::files(&folder, String::new()).map_err(Failure::input)? {
-        if let Some(error) = broken_link(&source.join(&path)) {
-            warn(format_args!("{}: {error}", folder.display(&path)));
+/// For a folder that has been imported without these files.
+fn warn_of_unreadable(folder: &Folder) {
+    walk::broken_manifests(folder, "").iter().for_each(warn);
+
+    for path in walk::visible_files(folder, String::new()).into_iter().flatten() {
+        if disk_folder::is_named_as_manifest(&path)
+            && let Err(error) = folder.bytes(&path)
+        {
+            warn(error);
         }
     }
-    Ok(())
 }

@@ -24,6 +24,11 @@ pub(super) fn with_lessons(
     paths: &[PathBuf],
 ) -> Result<(Vec<Converted>, Vec<LessonFile>), Failure> {
     let Sorted { converted, others } = sort(paths)?;
+    if !converted.is_empty() {
+        let courses = paths.iter().filter(|path| !others.contains(path));
+        courses.for_each(|course| sources::warn_of_unreadable(course));
+    }
+
     let is_all = others.is_empty() && !converted.is_empty();
     Ok((converted, if is_all { Vec::new() } else { LessonFile::all(&others)? }))
 }

@@ -88,7 +88,7 @@ impl DiskFolder {
 }
 
 fn read(path: &Path, selection: &Selection, visits: &Visits) -> Result<OwnFiles, Failure> {
-    let folder = disk_folder::open_for_manifests(path, Some(visits.clone()))?;
+    let folder = disk_folder::open_with(path, Some(visits.clone()))?;
     let Selection::WithManifestsOf(part) = selection else {
         let inherited = git_rules::inherited(&path.canonicalize()?, visits)?;
         return own_files::read_with(&folder, inherited).map_err(Failure::input);
@@ -103,7 +103,14 @@ fn read(path: &Path, selection: &Selection, visits: &Visits) -> Result<OwnFiles,
             }],
             ..OwnFiles::default()
         });
-    own.files.extend(as_written::read(&folder, part).map_err(Failure::input)?.files);
+
+    let manifests = as_written::read(&folder, part).map_err(Failure::input)?;
+    own.files.extend(manifests.files);
+    for error in manifests.unreadable.into_iter().chain(manifests.broken_links) {
+        if !own.unreadable.contains(&error) {
+            own.unreadable.push(error);
+        }
+    }
     Ok(own)
 }
 

@@ -154,6 +154,7 @@ fn app_for_manifests(
     }
 
     // The app hides the notes, which are there again afterwards.
+    runnable.skipped.iter().for_each(warn);
     runnable.notes.iter().try_for_each(|note| writeln!(out, "{note}"))?;
     out.flush()?;
     Ok(app)
@@ -471,6 +472,7 @@ fn add_folders(
     if let [only] = folders
         && let Some(loaded) = course_folder::load(only)?
     {
+        sources::warn_of_unreadable(only);
         course_folder::open(app, only, loaded);
         return Ok(());
     }
@@ -486,6 +488,7 @@ fn add_folders(
     if let [only] = folders
         && killercoda::is_course(only)
     {
+        sources::warn_of_unreadable(only);
         course_folder::keep_attempts_apart(app, only, &of_folders);
     }
     Ok(())

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 
 use podlab_app::locale::Locale;
-use podlab_import::as_written::{self, Way, Ways};
+use podlab_import::as_written::{self, Manifests, Way, Ways};
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::folder::{self, FolderError};
 
@@ -27,6 +27,7 @@ pub(super) struct Repository {
     /// There is at least one.
     pub(super) ways: Ways,
     pub(super) unreadable: Vec<FolderError>,
+    pub(super) broken_links: Vec<FolderError>,
 }
 
 impl Repository {
@@ -63,6 +64,7 @@ impl Repository {
             part: String::new(),
             ways: Ways::of_file(&name, content),
             unreadable: Vec::new(),
+            broken_links: Vec::new(),
         }
     }
 
@@ -70,7 +72,7 @@ impl Repository {
         let mut root = path.to_owned();
         let mut part = String::new();
         for _ in 0..=LEVELS_UP_MAX {
-            let folder = disk_folder::open_for_manifests(&root, visits.cloned())?;
+            let folder = disk_folder::open_with(&root, visits.cloned())?;
             let manifests = as_written::read(&folder, &part).map_err(Failure::input)?;
             let real = root.canonicalize()?;
 
@@ -85,16 +87,23 @@ impl Repository {
             }
 
             let ways = Ways::find(&manifests, &part).map_err(|error| refusal(path, &error))?;
+            let Manifests { unreadable, broken_links, .. } = manifests;
             if ways.all.is_empty() {
                 let nothing = || refusal(path, "it contains no manifest, kustomization or chart");
-                return Err(manifests.unreadable.first().map_or_else(nothing, Failure::input));
+                let skipped = unreadable.first().or(broken_links.first());
+                return Err(skipped.map_or_else(nothing, Failure::input));
             }
-            return Ok(Self { root, part, ways, unreadable: manifests.unreadable });
+            return Ok(Self { root, part, ways, unreadable, broken_links });
         }
         Err(refusal(
             path,
             &format!("a kustomization refers to files more than {LEVELS_UP_MAX} folders above it"),
         ))
+    }
+
+    /// The files that may be manifests and were skipped, each with the reason.
+    pub(super) fn skipped(&self) -> impl Iterator<Item = &FolderError> {
+        self.unreadable.iter().chain(&self.broken_links)
     }
 
     /// The ways of `--way` as one. `None` without names.

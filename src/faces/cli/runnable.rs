@@ -27,6 +27,8 @@ pub(super) struct Runnable {
     pub(super) is_of_manifests: bool,
     /// What it has added, chosen or left out for that.
     pub(super) notes: Vec<String>,
+    /// The manifests that could not be read, each with the reason.
+    pub(super) skipped: Vec<String>,
 }
 
 impl Runnable {
@@ -60,7 +62,7 @@ impl Runnable {
     }
 
     fn of(scenario: Arc<Scenario>) -> Self {
-        Self { scenario, is_of_manifests: false, notes: Vec::new() }
+        Self { scenario, is_of_manifests: false, notes: Vec::new(), skipped: Vec::new() }
     }
 
     fn of_folder(path: &Path, locale: &Locale, visits: &Visits) -> Result<Self, Failure> {
@@ -105,7 +107,8 @@ impl Runnable {
         notes.extend(
             findings.into_iter().map(|finding| mistakes::as_load_error(finding).to_string()),
         );
-        Ok(Self { scenario: Arc::new(scenario), is_of_manifests: true, notes })
+        let skipped = repository.skipped().map(ToString::to_string).collect();
+        Ok(Self { scenario: Arc::new(scenario), is_of_manifests: true, notes, skipped })
     }
 }
 
@@ -199,7 +202,6 @@ pub(super) fn notes(
     ];
 
     let mut notes = Vec::from_iter(lists.into_iter().flatten());
-    notes.extend(repository.unreadable.iter().map(ToString::to_string));
     for source in way.sources() {
         notes.extend(way.overwritten(&source).map(|lost| locale.finding(&lost.slip.finding)));
     }

@@ -17,7 +17,7 @@ use podlab_scenario::{Finding, Folder, Scenario, Size, catalog, course, lint, li
 
 use super::disk_folder::{self, Visits};
 use super::environment;
-use super::failure::Failure;
+use super::failure::{Failure, warn};
 use super::files::{folder_of, read_bytes, read_text};
 use super::next_steps::NextSteps;
 use super::{course_folder, disk_search, guesses, killercoda, mistakes};
@@ -346,6 +346,15 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
 
     lessons.stable_sort_by_key(|lesson| lesson.as_deref().map_or(u64::MAX, Scenario::order));
     Ok(lessons)
+}
+
+/// For a course, which opens without the YAML files that cannot be read.
+pub(super) fn warn_of_unreadable(course: &Path) {
+    for file in files(&[course.to_owned()]).into_iter().flatten() {
+        if let Err(error) = read_bytes(&file) {
+            warn(format_args!("{error:#}"));
+        }
+    }
 }
 
 /// Whether `podlab PATH` has something to list, even if that has mistakes.

@@ -4,6 +4,7 @@
 use serde_json::{Value, json};
 
 use podlab_model::{Kind, Object, removed_api, version::Version, yaml};
+use podlab_scenario::folder::FolderError;
 use podlab_scenario::{Folder, bundle, walk};
 
 use crate::dump::{Dump, Key, built_in_kind, group_of};
@@ -46,11 +47,12 @@ impl Dump {
     /// # Errors
     /// When the folder cannot be listed, or a kustomization or chart in it cannot be built.
     pub fn read_folder(&mut self, folder: &Folder) -> Result<(), ImportError> {
-        let paths = walk::files(folder, String::new())
-            .map_err(|error| ImportError::Unreadable(error.to_string()))?;
+        let unreadable = |error: FolderError| ImportError::Unreadable(error.to_string());
+        let all = walk::files(folder, String::new()).map_err(unreadable)?;
+        let built: Vec<&str> = all.iter().filter_map(|path| folder_to_build(path)).collect();
 
-        let built: Vec<&str> = paths.iter().filter_map(|path| folder_to_build(path)).collect();
-
+        // Unlike `all`, this has the files of a hidden folder under the name of a link to it.
+        let paths = walk::visible_files(folder, String::new()).map_err(unreadable)?;
         let is_plain = |path: &&String| !built.iter().any(|folder| path.starts_with(folder));
         for path in paths.iter().filter(|path| is_manifest(path)).filter(is_plain) {
             let file = folder.display(path);

@@ -9,6 +9,8 @@ use podlab_engine::{Sort, SortedMap};
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_model::text::{self, NotText};
 
+use crate::links::Links;
+
 /// Where the files of a [`Folder`] are kept. Its paths have no empty part, no `.` and no `..`.
 pub trait FileStore: Send + Sync {
     /// `None` if nothing is there.
@@ -72,10 +74,11 @@ impl fmt::Display for FolderError {
 pub struct Folder {
     store: Arc<dyn FileStore>,
     /// Where this folder is in the store.
-    root: String,
+    pub(crate) root: String,
     name: String,
     /// The folder of the course that it is a part of.
     pub(crate) course: Option<Arc<Self>>,
+    pub(crate) links: Option<Arc<dyn Links>>,
 }
 
 impl fmt::Debug for Folder {
@@ -92,6 +95,7 @@ impl Folder {
             root: String::new(),
             name: name.trim_end_matches('/').to_owned(),
             course: None,
+            links: None,
         }
     }
 
@@ -199,7 +203,7 @@ impl Folder {
     pub fn subfolder(&self, path: &str) -> Result<Self, FolderError> {
         let root = self.locate(path, EntryKind::Folder)?;
         let name = if root == self.root { self.name.clone() } else { self.display(path) };
-        Ok(Self { store: Arc::clone(&self.store), root, name, course: self.course.clone() })
+        Ok(Self { root, name, ..self.clone() })
     }
 
     /// The path in the store.

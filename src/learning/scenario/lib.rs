@@ -49,6 +49,7 @@ pub mod learning_path;
 pub mod lesson;
 pub mod lesson_action;
 mod limits;
+pub mod links;
 pub mod lint;
 pub mod load;
 mod load_failure;

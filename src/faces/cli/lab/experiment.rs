@@ -120,8 +120,13 @@ pub(crate) fn run(
     } else {
         let mut fields = document::programme(&programme, code == 0, locale);
         fields["warnings"] = warnings.clone().into();
-        fields["assumed"] =
-            [runnable.notes.clone(), assumptions::sentences(locale, &start)].concat().into();
+        fields["assumed"] = [
+            runnable.notes.clone(),
+            runnable.skipped.clone(),
+            assumptions::sentences(locale, &start),
+        ]
+        .concat()
+        .into();
         if programme.items.is_empty() {
             fields["problems"] = problems.iter().map(Problem::to_json).collect();
         }

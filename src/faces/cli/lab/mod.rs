@@ -317,7 +317,7 @@ impl Stage {
 
         let locale = &Locale::new(language);
         let repository = Repository::open(path)?;
-        repository.unreadable.iter().for_each(warn);
+        repository.skipped().for_each(warn);
         let way = repository.choose(&args.way, locale)?;
         let was_asked = args.way.is_empty() && repository.ways.all.len() > 1;
         let ways = if was_asked { vec![way.name.clone()] } else { args.way.clone() };

@@ -8,9 +8,10 @@ use podlab_engine::SortedSet;
 use podlab_kubectl::workspace::{self, Reading};
 use podlab_model::limits::BUNDLE_BYTES;
 use podlab_scenario::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
+use podlab_scenario::links;
 use podlab_scenario::own_files::Files;
 use podlab_scenario::own_files::gitignore::{self, Rules};
-use podlab_scenario::walk::{Listing, Walk};
+use podlab_scenario::walk::{self, Listing, Walk};
 
 use super::object::{decoded, documents, is_for_kubectl};
 use crate::json::{self, text};
@@ -35,6 +36,8 @@ pub struct Manifests {
     pub leads_out: bool,
     /// What may be a manifest and cannot be read, such as a link that leads out of the folder.
     pub unreadable: Vec<FolderError>,
+    /// Links without a target. Unlike unreadable files, they do not make a check incomplete.
+    pub broken_links: Vec<FolderError>,
 }
 
 struct Reader<'f> {
@@ -80,8 +83,11 @@ impl Reader<'_> {
             let has = |name| entries.iter().any(|entry| entry.name == name);
             if has(CHART_FILE) {
                 self.manifests.found.insert(folder::join(&parent, CHART_FILE));
+                self.manifests.broken_links.extend(walk::broken_manifests(folder, &parent));
                 continue;
             }
+
+            self.manifests.broken_links.extend(links::broken_manifests(folder, &parent));
             if has(gitignore::FILE) {
                 rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
             }

@@ -228,13 +228,9 @@ impl Bundler<'_> {
     /// Without what is hidden, and without the bases of the kustomizations among them.
     fn parts(&mut self, named: &Named<'_>) -> Result<Vec<Part>, LoadFailure> {
         let mut parts = Vec::new();
-        let paths = walk::files(named.folder, named.path.clone());
+        let paths = walk::visible_files(named.folder, named.path.clone());
         for path in paths.map_err(|error| self.unreadable(named, error))? {
             let inner = path[named.path.len()..].trim_start_matches('/');
-            if inner.split('/').any(|name| name.starts_with('.')) {
-                continue;
-            }
-
             let ends = inner.match_indices('/').map(|(end, _)| end);
             let mut folders = ends.map(|end| folder::join(&named.path, &inner[..end]));
             match folders.find_map(|path| built_folder(named, path)) {

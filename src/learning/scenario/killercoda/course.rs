@@ -1,13 +1,16 @@
 //! Finds the scenarios of a course: those that its `structure.json` lists, or else its subfolders.
 
+use std::path::PathBuf;
+
 use serde_json::Value;
 
-use podlab_engine::{Sort, SortedSet};
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::limits::FOLDER_ENTRIES;
 
 use super::INDEX;
 use super::index::{line_of, read_json};
 use crate::folder::{EntryKind, Folder, FolderError, FolderProblem, join, normalize};
+use crate::links;
 use crate::lint::{Finding, Severity};
 
 const STRUCTURE: &str = "structure.json";
@@ -27,8 +30,15 @@ pub(super) struct Member {
 type Members = Vec<Result<Member, Box<Finding>>>;
 
 pub(super) fn members(folder: &Folder) -> Result<Members, FolderError> {
-    let mut search = Search { folder, seen: SortedSet::new(), members: Vec::new() };
+    let mut search = Search::new(folder, LinkedFolders::Skipped);
     search.visit(Member::default(), 0)?;
+
+    // The first search has claimed each folder that has a path without links. The second one adds
+    // the others, in their place in the course.
+    if search.has_skipped_link {
+        search = Search { paths: search.paths, ..Search::new(folder, LinkedFolders::Followed) };
+        search.visit(Member::default(), 0)?;
+    }
     Ok(search.members)
 }
 
@@ -39,13 +49,45 @@ pub(super) fn is_scenario(folder: &Folder, path: &str) -> bool {
     })
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LinkedFolders {
+    Skipped,
+    Followed,
+}
+
 struct Search<'f> {
     folder: &'f Folder,
+    linked_folders: LinkedFolders,
+    has_skipped_link: bool,
+    /// The one path by which each real folder is searched.
+    paths: SortedMap<PathBuf, String>,
     seen: SortedSet<String>,
     members: Members,
 }
 
-impl Search<'_> {
+impl<'f> Search<'f> {
+    fn new(folder: &'f Folder, linked_folders: LinkedFolders) -> Self {
+        Self {
+            folder,
+            linked_folders,
+            has_skipped_link: false,
+            paths: SortedMap::new(),
+            seen: SortedSet::new(),
+            members: Vec::new(),
+        }
+    }
+
+    /// Returns whether the subfolder is to be searched by this path.
+    fn claim(&mut self, path: &str) -> bool {
+        if self.linked_folders == LinkedFolders::Skipped && links::is_link(self.folder, path) {
+            self.has_skipped_link = true;
+            return false;
+        }
+
+        let Some(real) = links::real_path(self.folder, path) else { return true };
+        self.paths.entry(real).or_insert_with(|| path.to_owned()) == path
+    }
+
     fn visit(&mut self, member: Member, depth: usize) -> Result<(), FolderError> {
         let folder = self.folder;
         if depth > DEPTH_MAX || !self.seen.insert(member.path.clone()) {
@@ -80,6 +122,9 @@ impl Search<'_> {
         let course = member.title.or(Some(member.path.clone())).filter(|_| depth > 0);
         for entry in entries {
             let path = join(&member.path, &entry.name);
+            if !self.claim(&path) {
+                continue;
+            }
             self.visit(Member { path, course: course.clone(), ..Member::default() }, depth + 1)?;
         }
         Ok(())

@@ -15,6 +15,7 @@ use podlab_engine::SortedMap;
 use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
 
 use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
+use crate::links;
 use gitignore::Rules;
 
 pub use mirror::{Mirror, Update, is_removal, own_path};
@@ -70,6 +71,13 @@ pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderEr
         };
         if entries.iter().any(|entry| entry.name == gitignore::FILE) {
             rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
+        }
+
+        for broken in links::broken_manifests(folder, &parent) {
+            let name = broken.path.rsplit('/').next().unwrap_or_default();
+            if !rules.ignore(name, EntryKind::File) {
+                own.unreadable.push(broken);
+            }
         }
 
         for entry in entries {
