@@ -435,6 +435,7 @@ impl Server {
             course::stamp(&mut stamp, &class, Reader::Trainer);
             sitting::stamp_for_teacher(&mut stamp, &class, request.since);
             standing::stamp_for_teacher(&mut stamp, &class, request.since);
+            graded::stamp_for_teacher(&mut stamp, &class, request.since);
             answers::stamp_for_teacher(&mut stamp, &class, request.since);
             blackboard::stamp(&mut stamp, &class, request.since, now());
             if request.since == 0 {

@@ -9,9 +9,10 @@ use podlab_session::grade::{GoalResult, Grade};
 
 use super::class::{Class, SeatAttempt};
 use super::event::no_such_attempt;
-use super::protocol::{AttemptId, Refusal, Status};
+use super::protocol::{AttemptId, Refusal, SeatId, Status};
 use super::recovery::Stamp;
 use super::seat_client::SeatClient;
+use super::teacher_client::TeacherClient;
 use super::transcript::Position;
 
 /// What a replay has found.
@@ -55,6 +56,23 @@ pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: AttemptId) {
     let attempt = class.attempt(id).filter(|attempt| attempt.disclosed.debrief);
     let graded = attempt.and_then(SeatAttempt::graded).filter(|graded| graded.grade.finished);
     stamp.counted_points = graded.map(|graded| graded.grade.points);
+}
+
+/// Whether the seat's `steps_done` means nothing, because the replay of its exam has failed.
+#[must_use]
+pub fn is_progress_unknown(client: &TeacherClient, seat: SeatId) -> bool {
+    client.unknown_progress.contains(&seat)
+}
+
+/// Tells a teacher about the seats that have changed after the version `since`.
+pub fn stamp_for_teacher(stamp: &mut Stamp, class: &Class, since: u64) {
+    for (id, seat) in class.seats.iter().filter(|(_, seat)| seat.version > since) {
+        let attempt = seat.latest();
+        let has_failed = attempt.graded().is_some_and(|graded| graded.grade.error.is_some());
+        if has_failed && class.is_class_exam(attempt) {
+            stamp.unknown_progress.push(*id);
+        }
+    }
 }
 
 impl SeatAttempt {

@@ -131,6 +131,9 @@ pub struct Stamp {
     /// The same.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) dispatches: Vec<(SeatId, Dispatch)>,
+    /// For a teacher: the seats in the view that are in an exam whose replay has failed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) unknown_progress: Vec<SeatId>,
     /// For a teacher, with a whole view.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) pages: Option<Pages>,
@@ -237,6 +240,7 @@ impl Class {
             timer_seconds: None,
             standings: Vec::new(),
             dispatches: Vec::new(),
+            unknown_progress: Vec::new(),
             pages: None,
             failures: Vec::new(),
             enrolled: None,

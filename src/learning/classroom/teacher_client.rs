@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use podlab_engine::{Sort, SortedMap};
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_scenario::{Scenario, load_stored};
 
 use super::answers::Dispatch;
@@ -58,6 +58,8 @@ pub struct TeacherClient {
     pub(super) dispatches: SortedMap<SeatId, Dispatch>,
     /// Of the seats that are in an exam.
     pub(super) deadlines: SortedMap<SeatId, Deadline>,
+    /// The seats in an exam whose replay has failed.
+    pub(super) unknown_progress: SortedSet<SeatId>,
     pub(super) enrolled: Enrolled,
     pub class: ClassState,
     pub programme: ProgrammeView,
@@ -178,6 +180,7 @@ impl TeacherClient {
             standings: SortedMap::new(),
             dispatches: SortedMap::new(),
             deadlines: SortedMap::new(),
+            unknown_progress: SortedSet::new(),
             enrolled: Enrolled::new(),
             class: ClassState::default(),
             lessons: Vec::new(),
@@ -298,12 +301,14 @@ impl TeacherClient {
             self.deadlines.remove(id);
             self.standings.remove(id);
             self.dispatches.remove(id);
+            self.unknown_progress.remove(id);
         }
 
         let Some(stamp) = stamp else { return };
         self.deadlines.extend(stamp.deadlines.iter().copied());
         self.standings.extend(stamp.standings.iter().cloned());
         self.dispatches.extend(stamp.dispatches.iter().cloned());
+        self.unknown_progress.extend(stamp.unknown_progress.iter().copied());
         self.blackboard.receive(stamp);
         if stamp.pages.is_some() {
             self.pages.clone_from(&stamp.pages);

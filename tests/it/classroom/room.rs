@@ -8,7 +8,7 @@ use podlab_classroom::event::{Event, LogVersion};
 use podlab_tui::app::web::{Occasion, Page};
 
 use super::access::{seated, upload};
-use super::results::words;
+use super::results::{in_exam, inputs, send_exam, words};
 use super::roster::{ROSTER, serve};
 use super::server::{EXAM, LESSON, Server};
 use super::workshop::{Room, TEACHER};
@@ -81,6 +81,25 @@ fn the_teachers_page_groups_people_by_what_holds_them_up() {
       "Bob (guest)" "echo Bob"
       "Dee (guest)" "echo Dee"
     "#);
+}
+
+#[slow]
+#[test]
+fn the_progress_in_an_exam_is_unknown_if_its_replay_has_failed() {
+    let mut room = Room::with(&[EXAM]);
+    let (ada, bob) = (seated(&room.server, "Ada"), seated(&room.server, "Bob"));
+    send_exam(&room.server);
+
+    let work = inputs(&["choose 0 1", "hand in"]);
+    let damaged = format!("{}\n{work}", json!({"at": 1, "input": {"unheardOf": true}}));
+    for (seat, lines) in [(&ada, &damaged), (&bob, &work)] {
+        let request = in_exam(upload(0, 0, lines, json!({})));
+        let (status, answer) = room.server.request("api/seat", seat, request);
+        assert_eq!(status, 200, "{answer}");
+    }
+
+    room.does(TEACHER, "", "Bob.* 1/2");
+    room.does(TEACHER, "", r"Ada.* \?/2");
 }
 
 #[slow]

@@ -1,9 +1,9 @@
 //! What the teacher is told of one seat, in a terminal and on a page.
 
-use podlab_classroom::countdown;
 use podlab_classroom::protocol::{SeatId, SeatRow};
 use podlab_classroom::standing::{self, Obstacle, Standing};
 use podlab_classroom::teacher_client::Need;
+use podlab_classroom::{countdown, graded};
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::experiment::is_stepless;
@@ -104,6 +104,10 @@ impl<'t> Situation<'t> {
     /// Such as `2/6`. Of an exam, the tasks that are complete are counted.
     fn step(&self) -> String {
         let steps = self.lesson.map_or(0, |lesson| lesson.spec().steps.len());
+        if graded::is_progress_unknown(&self.teacher.client, self.id) {
+            return format!("?/{steps}");
+        }
+
         let assessment = self.lesson.and_then(|lesson| lesson.spec().assessment);
         let is_exam = assessment.is_some_and(|it| it.kind == AssessmentKind::Exam);
 
