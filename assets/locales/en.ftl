@@ -1643,7 +1643,6 @@ lab-need-racks = nodes in at least two racks
 lab-need-master = a powered-on master
 lab-need-three-masters = three masters
 lab-need-master-machines = masters that you can log in to
-lab-what-happened = What happened
 lab-now = Now
 lab-preparing = Preparing the failure.
 lab-refused = The failure could not be injected: { $error }
@@ -1786,8 +1785,8 @@ lab-harmless-now = This time, no impact was measured.
 lab-needed-repair = needed a repair
 lab-no-harm = no impact
 lab-edited = Your changes since then: { $changes }. Type `again` to rerun the same failure with them.
+lab-skipped = podlab skipped { $time } to prepare the failure.
 lab-repeating = podlab repairs the failure and waits until your changes are rolled out. Then it runs the same failure again.
-lab-protection-refused = The change could not be applied: { $error }
 lab-no-such-protection = The last chart has no such fix, or the fix does not accept that value.
 lab-new-cluster = This starts a new cluster with your workloads, but without their data or your files.
 lab-saved = Saved the last run as the experiment { $files } to { $folder }.
@@ -1810,9 +1809,7 @@ key-lab-repair = repair it
 lab-earlier = Already broken: { $finding }
 lab-lost-anyway = Failed requests with another cause in the same period: { $lost }.
 lab-no-further-harm = It had no further impact.
-lab-repairing = podlab first repairs the last failure and waits until the cluster is healthy.
 lab-repairs-first = This is repaired first: { $titles }.
-lab-repaired-first = This was repaired first: { $titles }.
 key-lab-combine = combine without repair
 key-other-account = details
 
@@ -1835,7 +1832,6 @@ experiment-visitors-outside = { $rate ->
 experiment-no-visitors = There are no clients, so failed requests are not measured.
 experiment-no-service = podlab adds clients only for HTTP Services. For another URL, add `load` to the file.
 experiment-no-load = To send requests to a URL, add `load` to the file.
-experiment-next-title = Next, at { $clock }: { $title }
 experiment-ready = { $ready } of { $wanted } ready
 experiment-behind = behind service/{ $service }
 experiment-claim = PVC { $name } ({ $size }, { $phase })
@@ -1912,7 +1908,6 @@ experiment-some-missed = { $count ->
     [one] 1 expectation failed.
    *[other] { $missed } of { $count } expectations failed.
 }
-experiment-next = in { $time }
 experiment-plain-next = Next: { $title }. `wait 30s` lets time pass.
 experiment-column-failure = failure
 experiment-column-target = target

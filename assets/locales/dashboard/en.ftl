@@ -58,6 +58,7 @@ dashboard-pods-rejected = { $count ->
     [one] 1 Pod rejected
     *[other] { $count } Pods rejected
     }
+dashboard-timer-about = about { $time }
 dashboard-timer-sigkill = SIGKILL in { $time }
 dashboard-timer-sigkill-short = KILL in { $time }
 dashboard-timer-restart = restart in { $time }
@@ -88,6 +89,8 @@ dashboard-action-claim-deleted = delete
 dashboard-action-disk-on-dead-node = lose its node
 dashboard-action-claim-pending = add a PVC that never binds
 dashboard-action-power-off = power off
+dashboard-action-node-down = power off
+dashboard-action-master-down = power off
 dashboard-action-power-on = power on
 dashboard-action-leader-cut-off = cut network
 dashboard-action-api-server-down = stop API server
@@ -116,7 +119,7 @@ dashboard-cannot-remove-node = Nodes cannot be removed. Press 3 to drain this on
 
 ## The key 0, by the name of the failure that it repairs
 
-dashboard-repair = repair
+dashboard-repair-named = repair: { $title }
 dashboard-repair-pending = restore CPU request
 dashboard-repair-image-pull = roll back
 dashboard-repair-crash-loop = roll back
@@ -181,83 +184,12 @@ dashboard-fact-requested = { $resource } requests { $used }/{ $all }
 
 ## Headlines. They have no full stop, and most fit into 76 columns.
 
-dashboard-more = ({ $count } more)
-dashboard-impact = { $lost ->
-    [0] { $text }, and no request failed
-    [one] { $text }, and 1 request failed
-    *[other] { $text }, and { $count } requests failed
-    }
-dashboard-explained = { $name }: { $cause }
-dashboard-idle = Everything is healthy. Select an object, then press a number to break it
-dashboard-idle-message = It is only a simulation: 0 repairs a failure, and ctrl-z undoes any action.
-dashboard-empty = The cluster is empty. Type a command to create something that you can break
-dashboard-empty-message = For example: kubectl create deployment web --image=nginx:1.27 --replicas=2
 dashboard-mistake = The edited experiment does not load. Type edit to correct it.
 dashboard-mistake-on-page = Correct the file in the editor, and run it again.
 dashboard-requests-compared = Failed requests: { $now } (last run: { $before }).
 dashboard-score-compared = Expectations met: { $now } (last run: { $before }).
-dashboard-preparing = Preparing the failure
-dashboard-applying = Applying the fix, then injecting the same failure again
-dashboard-refused = The command failed
-dashboard-entry-failed = A timeline entry could not run
-dashboard-fix-failed = The failure could not be injected again
-dashboard-waiting = Waiting for Kubernetes to react
-dashboard-no-impact = Nothing is unhealthy so far
-dashboard-recovered = The cluster has recovered
-dashboard-node-added = The new node is Ready. Running Pods do not move to it
-dashboard-repairing = Repairing
-dashboard-repaired = Repaired: the cluster has recovered
-dashboard-repaired-total = { $lost ->
-    [0] All { $sent } requests since the failure succeeded.
-    *[other] { $lost } of { $sent } requests failed since the failure began.
-    }
-
-# Pending Pods
-dashboard-pending = Pending for { $time }: { $reason }
-dashboard-pending-cpu = { $fits ->
-    [yes] the { $name } Pod requests { $request } CPU, but no node has that much free
-    *[no] the { $name } Pod requests { $request } CPUs, but the largest node has { $largest }
-    }
-dashboard-pending-memory = { $fits ->
-    [yes] the { $name } Pod requests { $request } of memory, but no node has that much free
-    *[no] the { $name } Pod requests { $request } of memory, but the largest node has { $largest }
-    }
-
-# Failing Pods
-dashboard-image = { $name } cannot start: the image { $image } cannot be pulled
-dashboard-out-of-memory = { $name } was OOMKilled: it needs more than its memory limit of { $limit }
-dashboard-not-ready = { $service ->
-    [yes] { $name } fails its readiness probe, so its Service sends it no requests
-    *[no] { $name } fails its readiness probe, so it does not count as available
-    }
-dashboard-liveness = { $name } fails its liveness probe, so the kubelet restarts it
-dashboard-crash-loop = { $name } keeps exiting with code { $code }: { $restarts ->
-    [one] 1 restart
-    *[other] { $restarts } restarts
-    }, with growing delays
-dashboard-crashed = { $name } exited with code { $code }, so the kubelet restarts the container
-dashboard-restarting = { $name } was restarted, and is not ready yet
-dashboard-restarted = The kubelet restarted { $name } after its crash
-dashboard-restarted-message = The container exited with code { $code }. The Pod kept its name, node and IP.
-dashboard-restarted-by-probe = The kubelet restarted { $name } after its liveness probe failed
-
-# Rollouts and scaling
-dashboard-rolling-out = Rolling out { $name }: old Pods stop as new ones become ready
-dashboard-starting = { $name } is starting a Pod: { $ready } of { $wanted } replicas are ready
-dashboard-rolled-out = { $name } replaced all its Pods in { $time }
-dashboard-scaled = { $count ->
-    [one] { $name } now has 1 replica
-    *[other] { $name } now has { $count } replicas
-    }
 
 # SIGTERM
-dashboard-terminating = { $name } is terminating: the kubelet is about to stop its containers
-dashboard-finalizer = { $name } stays Terminating until its finalizer is removed
-dashboard-pre-stop = { $name } runs its preStop hook first, and gets SIGTERM when that ends
-dashboard-signalled = { $name } received { $signal }, and can use its grace period to shut down
-dashboard-signal-lost = { $name } ignores { $signal }: { $command } is PID 1 and has no handler for it
-dashboard-signal-ignored = { $name } ignores { $signal }, so it runs until its grace period ends
-dashboard-signal-waits = { $name } received { $signal }, but its shell first waits for { $command }
 dashboard-killed = { $name } did not exit within its grace period: SIGKILL after { $time }
 dashboard-killed-message = Exit code { $code }. A longer terminationGracePeriodSeconds gives it more time.
 dashboard-killed-ignored = { $name } ignored SIGTERM and got SIGKILL after { $time }
@@ -268,105 +200,12 @@ dashboard-stopped-after-hook = { $name } ran its preStop hook and exited after {
 dashboard-stopped-after-hook-message = The hook delayed SIGTERM. The exit code was { $code }.
 dashboard-stopped-early = { $name } exited immediately on SIGTERM
 dashboard-stopped-early-message = The Service kept sending it requests until kube-proxy removed its endpoint.
-dashboard-stopped-last = { $name } lost its only ready Pod to SIGTERM
 dashboard-stopped-last-message = Nothing served its requests until a new Pod was ready. Exit code { $code }.
-dashboard-not-replaced = The Pod had no controller, so nothing replaces it.
-dashboard-empty-dir-note = Its emptyDir volume ({ $names }) and all its data were deleted too.
-
-# Services
-dashboard-no-endpoints = { $name } has no endpoints: no Pod matches { $selector }
-dashboard-no-service = Requests fail: there is no Service named { $name }
-dashboard-wrong-port = { $name } sends requests to port { $port }, where no container listens
-dashboard-client-error = GET http://{ $address }: { $error }
-dashboard-requests = { $all ->
-    [yes] All requests to { $host } fail
-    *[no] Some requests to { $host } fail
-    }
-dashboard-requests-dns = { $all ->
-    [yes] All requests fail: the name { $host } cannot be resolved
-    *[no] Some requests fail: the name { $host } cannot be resolved
-    }
-dashboard-requests-policy = { $all ->
-    [yes] All requests time out: the NetworkPolicy { $names } drops them
-    *[no] Some requests time out: the NetworkPolicy { $names } drops them
-    }
-dashboard-slow = Requests take { $millis }ms, although every Pod is still ready
-
-# Volumes
-dashboard-claim-full = PVC { $name } is full: { $user } keeps running, but its writes fail
-dashboard-claim-terminating = PVC { $name } stays Terminating while a Pod still uses it
-dashboard-volume-deleted = The data is gone: deleting PVC { $name } also deleted its volume
-dashboard-volume-retained = The data survives: the volume of PVC { $name } is retained
-dashboard-empty-dir = The data is gone: an emptyDir is deleted with its Pod
-dashboard-data-in-pod = The data is gone: { $name } kept it in its Pod, not on a PVC
-dashboard-data-advice = A repair cannot restore lost data. Press ctrl-z to undo your action.
-dashboard-data-after-repair = The repair did not restore the data. Press ctrl-z to undo your actions.
-
-# Quotas
-dashboard-quota-full = Quota is full: { $name } has { $count } of its { $wanted } desired replicas
-dashboard-quota-blocks = Quota is full: the rollout of { $name } cannot create its first new Pod
-dashboard-rejected = The API server rejects new { $name } Pods: { $reason }
-
-# Masters
-dashboard-api-outage = { $cause ->
-    [quorum] No quorum for { $time }
-    [single] The only master is down for { $time }
-    [api] No API server for { $time }
-    [full] etcd is full for { $time }
-    [certificates] The certificates expired { $time } ago
-    *[election] etcd is electing a leader
-    }: { $cause ->
-    [election] writes wait
-    [full] writes fail
-    *[other] kubectl fails
-    }{ $serving ->
-    [yes] , but running Pods keep serving
-    *[no] {""}
-    }
-dashboard-stale-lease = { $part ->
-    [scheduler] No Pod is scheduled
-    *[other] No controller acts
-    } until { $name }'s lease expires
-dashboard-no-leader = { $part ->
-    [scheduler] No scheduler is active: new Pods stay Pending
-    [controllers] No controller manager is active: lost Pods are not replaced
-    *[etcd] The control plane is electing a leader
-    }
-dashboard-took-over = { $name } took over after { $time }
-dashboard-quorum-holds = { $cause ->
-    [off] { $name } is off, but etcd keeps its quorum
-    *[other] { $name } is cut off, but etcd keeps its quorum
-    }
-dashboard-component-stopped = { $part } is down on { $name }: other masters take over
-dashboard-component-ailing = { $part } on { $name } is degraded ({ $what })
-dashboard-masters-recovering = A master is rejoining the control plane
-dashboard-members = etcd needs { $needed } of its { $all } members for a quorum, and has { $up }.
-
-# Nodes
-dashboard-node-silent = { $cause ->
-    [off] { $name } is off
-    [kubelet] The kubelet on { $name } is stopped
-    *[other] { $name } is cut off
-    }
-dashboard-node-unnoticed = { $state }, but Kubernetes has not noticed yet
-dashboard-node-unnoticed-for = { $state }, but Kubernetes has not noticed yet: { $timer }
-dashboard-node-evicts = { $state }: it is NotReady, and its Pods are evicted in { $time }
-dashboard-node-keeps-pod = { $state }: { $pod } stays Terminating, so it is not replaced
-dashboard-node-not-ready = { $state }: it is NotReady, and no Pod is scheduled there
-dashboard-node-holds-claim = { $state }: PVC { $claim } stays attached to it, and { $pod } cannot move
-dashboard-node-starting = { $name } is not Ready yet
-dashboard-cordoned = { $count ->
-    [0] { $name } is drained and cordoned
-    [one] { $name } is cordoned with 1 Pod left
-    *[other] { $name } is cordoned with { $count } Pods left
-    }
-dashboard-pressure = { $name } has { $condition }: the kubelet evicts Pods and accepts no new ones
 
 ## The chart
 
-dashboard-mark-repair = repair
-dashboard-lane-failed = { $count } failed
 dashboard-lane-no-clients = no client traffic
+dashboard-chart = Chart
 dashboard-lane-grace = grace period
 dashboard-lane-ignored = { $signal } ignored
 dashboard-lane-data-lost = data lost
@@ -374,25 +213,24 @@ dashboard-lane-data-kept = data kept
 
 ## Fixes, and the Prevent tab
 
-dashboard-prevent-it = Prevent it with { $fix }: press 9 to try.
-dashboard-best-fix = The best tested fix is { $fix }: press 9 to try.
+dashboard-fix-testing = testing fixes...
+dashboard-fix-try = try { $fix }
 dashboard-testing-fixes = Testing the fixes on copies of the cluster...
 dashboard-next-entry = Next, in { $time }: { $title }
 dashboard-timeline-ended = The timeline has ended. { $verdict }
 dashboard-fix-needs-failure = There is no failure to fix yet. Select an object and press a number first.
+dashboard-fix-repaired = This failure has already been repaired.
+dashboard-fixes-untested = The fixes could not be tested, because the failure did not happen in a copy of the cluster.
 dashboard-no-fixes = podlab has no fixes to test for this failure.
 dashboard-fix-needless = No fix is needed: this failure had no impact.
 dashboard-no-fix-helps = None of the tested fixes helps. See the Prevent tab for results.
 dashboard-prevent-empty = Break something on the Cluster tab. podlab then repeats that failure on copies of the cluster, each with a different fix, and compares the results here.
-dashboard-prevent-waiting = The fixes are tested after the failure plays out. Press > to skip ahead.
 dashboard-prevent-after-timeline = The results appear here when the timeline has ended. Press > to skip ahead.
 dashboard-running-variants = Comparing variants and possible fixes...
 
 ## The menu that / opens
 
 dashboard-palette = Actions
-dashboard-palette-faults = Other faults
-dashboard-palette-repairs = Repairs
 dashboard-palette-session = Session
 dashboard-palette-speed = Change the speed
 dashboard-palette-save = Save the actions so far as a scenario
@@ -427,18 +265,11 @@ dashboard-plain-no-chart = The chart starts with your first action.
 dashboard-plain-chart = Chart from { $from } to { $to }:
 dashboard-plain-row = { $name }: { $items }.
 dashboard-plain-mark = { $name } at { $time }
-dashboard-plain-command = a command
 dashboard-plain-state = { $state } from { $time }
 dashboard-plain-absent = absent
 
 ## The web app. These wordings name no key, so the plain mode uses some of them too.
 
-dashboard-idle-message-on-page = It is only a simulation: you can repair a failure, and undo any action.
 dashboard-no-repair-on-page = podlab has no repair for this. Ask why it fails, or undo your last action.
 dashboard-no-fix-helps-on-page = None of the tested fixes helps.
-dashboard-data-advice-on-page = No repair restores lost data. Only undo does.
-dashboard-data-after-repair-on-page = The repair did not restore the data. Only undo does.
-dashboard-idle-on-page = Everything is healthy. Click an object to break it
-dashboard-prevent-it-on-page = Prevent it with { $fix }.
-dashboard-best-fix-on-page = The best tested fix is { $fix }.
 dashboard-needs-power-on-page = { $name } is powered off. Power it on first.

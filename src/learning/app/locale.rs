@@ -15,14 +15,17 @@ use crate::why::slip_note;
 const ENGLISH: &str = concat!(
     include_str!("../../../assets/locales/en.ftl"),
     include_str!("../../../assets/locales/dashboard/en.ftl"),
+    include_str!("../../../assets/locales/status/en.ftl"),
 );
 const TRADITIONAL_CHINESE: &str = concat!(
     include_str!("../../../assets/locales/zh-Hant.ftl"),
     include_str!("../../../assets/locales/dashboard/zh-Hant.ftl"),
+    include_str!("../../../assets/locales/status/zh-Hant.ftl"),
 );
 const SIMPLIFIED_CHINESE: &str = concat!(
     include_str!("../../../assets/locales/zh-Hans.ftl"),
     include_str!("../../../assets/locales/dashboard/zh-Hans.ftl"),
+    include_str!("../../../assets/locales/status/zh-Hans.ftl"),
 );
 
 type Bundle = FluentBundle<FluentResource>;

@@ -34,9 +34,7 @@
 //! | `experiment` `trial` | a [`Programme`] records a timeline; a [`Trial`] plays one in a copy |
 //! | `comparison` | trials side by side: the fixes of one failure, or the [`variants`] of a file |
 //! | `alone` | measures one workload apart from its neighbours on a node, for `--all` |
-//! | `watch` | records one failure in the user's own cluster |
-//! | `follower` | the app: it watches the learner's cluster, where any command may begin a failure |
-//! | `steps` `monitor` [`timers`] | the dashboard: what the user did, one recording of the whole session, and the countdowns |
+//! | `live` [`timers`] | the app: a [`LiveRun`] records the user's cluster and keeps its history; the countdowns |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
 //! | [`production`] | `podlab break --all`: four everyday failures on each workload |
 //! | [`variant`] | makes a scenario of an application as it is now |
@@ -50,33 +48,31 @@ mod alone;
 pub mod board;
 mod comparison;
 mod experiment;
-mod follower;
-mod monitor;
+mod live;
 pub mod production;
 mod recorder;
 pub mod recording;
 pub mod referring;
 pub mod saved_steps;
-mod steps;
 pub mod timers;
 mod trial;
 pub mod variant;
 mod verdict;
-mod watch;
 
 pub use account::{
     Account, ClientCount, Ending, Harm, HarmKind, Measure, Outcome, Unmeasured, Warning,
     whole_seconds,
 };
 pub use comparison::{
-    Alternative, Comparison, Conclusion, Effect, Range, Row, Scale, Series, suggestions, variants,
+    Alternative, Baseline, Comparison, Conclusion, Effect, Range, Row, Scale, Series, suggestions,
+    variants,
 };
-pub use experiment::{CommandRun, Item, LiveProgramme, Programme};
-pub use follower::{Difference, Follower, Repairs, RunRow, RunTable, Runs, Trouble};
-pub use monitor::Monitor;
+pub use experiment::{CommandRun, Item, Programme};
+pub use live::{
+    Coverage, Difference, LiveRun, Retry, Review, RunRow, RunTable, Runs, Standing, Step, StepKind,
+    is_small,
+};
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};
-pub use steps::{Step, StepKind};
 pub use trial::{LabError, Recipe, Trial};
 pub use verdict::{Figure, Verdict};
-pub use watch::Watch;

@@ -13,8 +13,8 @@ use podlab_session::Session;
 use podlab_session::past::Past;
 use podlab_session::recording::typed_commands;
 
+use crate::live::{Step, StepKind, steps};
 use crate::recording::in_one_line;
-use crate::steps::{Step, StepKind};
 use crate::trial::LabError;
 use crate::variant::{OF_PLACEHOLDERS, SURROUNDINGS, file_of};
 
@@ -27,15 +27,39 @@ const NOT_KEPT: [&str; 7] =
 ///
 /// # Errors
 /// When the result would not load, for example because its timeline is too long.
-pub fn write(session: &Session, steps: &[Step], name: &str) -> Result<String, LabError> {
+pub fn write(session: &Session, name: &str) -> Result<String, LabError> {
     let scenario = session.scenario();
     let mut past = Past::at_arrival(session);
     let (mut spec, objects) = surroundings(scenario, past.cluster())?;
 
     let mut entries = Vec::new();
-    for step in steps.iter().filter(|step| step.kind != StepKind::Typed) {
+    // For each failure that is in effect: the index of its entry, and the commands of its own repair.
+    let mut repairs: Vec<(usize, Vec<String>)> = Vec::new();
+    let explored_at = podlab_scenario::lesson::explored_at(session.lesson());
+    for step in steps::of(session).iter().filter(|step| Some(step.at) >= explored_at) {
+        // With `for`, a repair counts as part of its failure, as it does in the app.
+        let repaired = repairs
+            .iter()
+            .rposition(|(_, commands)| step.is_repair() && *commands == step.commands);
+        if let Some((index, _)) = repaired.map(|place| repairs.remove(place)) {
+            let (at, entry): &mut (SimTime, Value) = &mut entries[index];
+            entry["for"] =
+                SimDuration::from_millis(step.at.since(*at).as_millis().max(1)).to_string().into();
+            continue;
+        }
+
         past.advance(session, step.at.saturating_sub(SimDuration::from_micros(1)));
-        entries.push((step.at, entry_for(step, scenario, past.cluster())));
+        let entry = match named_failure(step, scenario, past.cluster()) {
+            Some((entry, plan)) => {
+                let lines = plan.commands(&plan.failure.undo).join("\n");
+                if plan.failure.prepare.is_empty() {
+                    repairs.push((entries.len(), lines.lines().map(str::to_owned).collect()));
+                }
+                entry
+            }
+            None => entry_for(step, past.cluster()),
+        };
+        entries.push((step.at, entry));
     }
     let (typed, mut omitted) = typed_commands(session);
     for typed in typed {
@@ -96,20 +120,19 @@ fn surroundings(scenario: &Scenario, start: &Cluster) -> Result<(Value, Objects)
 }
 
 /// `before` is the cluster in which the step was taken.
-fn entry_for(step: &Step, scenario: &Scenario, before: &Cluster) -> Value {
+fn entry_for(step: &Step, before: &Cluster) -> Value {
     match &step.kind {
         StepKind::Fault(Fault::NodeUp { node }) if before.node(node).is_none() => {
             json!({"addNodes": 1})
         }
         StepKind::Fault(fault) => json!({"fault": fault}),
-        _ => named_failure(step, scenario, before)
-            // The lines of a `run` may start at once, and these depend on each other.
-            .unwrap_or_else(|| json!({"run": [step.commands.join(" && ")]})),
+        // The lines of a `run` may start at once, and these depend on each other.
+        _ => json!({"run": [step.commands.join(" && ")]}),
     }
 }
 
 /// `None` unless the failure's name and target lead to the same commands.
-fn named_failure(step: &Step, scenario: &Scenario, before: &Cluster) -> Option<Value> {
+fn named_failure(step: &Step, scenario: &Scenario, before: &Cluster) -> Option<(Value, Plan)> {
     let Purpose::Break { failure: name, site, repeat } = step.purpose()? else { return None };
     let failure = failure::find(scenario, name).ok()?;
     let plan = Plan::repeating(failure, before, site.as_deref(), repeat.as_ref()).ok()?;
@@ -124,7 +147,7 @@ fn named_failure(step: &Step, scenario: &Scenario, before: &Cluster) -> Option<V
     if let Some(target) = target {
         entry["target"] = target.into();
     }
-    Some(entry)
+    Some((entry, plan))
 }
 
 fn timed(mut entry: Value, at: SimTime, zero: SimTime) -> Value {

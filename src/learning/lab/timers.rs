@@ -15,6 +15,8 @@ use crate::recorder::toleration_of;
 pub struct Timer {
     pub kind: TimerKind,
     pub ends_at: SimTime,
+    /// Whether its event follows within a second. Other timers are only checked every few seconds.
+    pub is_exact: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,20 +48,29 @@ pub fn of_pod(cluster: &Cluster, key: &ObjectKey) -> Option<Timer> {
 
     if let Some(deadline) = &pod.metadata.common().deletion_timestamp {
         // A kubelet that is unreachable never learns of the deletion.
-        let timer = Timer { kind: TimerKind::Sigkill, ends_at: sim_time(deadline.0) };
-        return Some(timer).filter(|_| !is_silent(cluster, pod.node_name()));
+        // After a preStop hook that takes up the whole grace period, it waits two more seconds.
+        let has_hook = pod
+            .spec
+            .containers
+            .iter()
+            .any(|it| it.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some()));
+        let timer =
+            Timer { kind: TimerKind::Sigkill, ends_at: sim_time(deadline.0), is_exact: !has_hook };
+        return Some(timer).filter(|_| has_kubelet(cluster, pod.node_name()));
     }
 
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", pod.node_name()));
     if let Some(toleration) = node.and_then(|node| toleration_of(node.get::<Node>()?, pod)) {
-        return Some(Timer { kind: TimerKind::Eviction, ends_at: toleration.until });
+        let timer = Timer { kind: TimerKind::Eviction, ends_at: toleration.until, is_exact: false };
+        return Some(timer).filter(|_| has_controllers(cluster));
     }
-    Some(Timer { kind: TimerKind::Restart, ends_at: end_of_back_off(pod)? })
+    let timer = Timer { kind: TimerKind::Restart, ends_at: end_of_back_off(pod)?, is_exact: false };
+    Some(timer).filter(|_| has_kubelet(cluster, pod.node_name()))
 }
 
 #[must_use]
 pub fn of_node(cluster: &Cluster, name: &str) -> Option<Timer> {
-    if !is_silent(cluster, name) {
+    if has_kubelet(cluster, name) || !has_controllers(cluster) {
         return None;
     }
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", name))?;
@@ -67,11 +78,20 @@ pub fn of_node(cluster: &Cluster, name: &str) -> Option<Timer> {
 
     let lease = cluster.object(&ObjectKey::new(Kind::Lease, "kube-node-lease", name))?;
     let renewed = lease.get::<Lease>()?.spec.as_ref()?.renew_time.as_ref()?.0;
-    Some(Timer { kind: TimerKind::NotReady, ends_at: sim_time(renewed) + MONITOR_GRACE })
+    Some(Timer {
+        kind: TimerKind::NotReady,
+        ends_at: sim_time(renewed) + MONITOR_GRACE,
+        is_exact: false,
+    })
 }
 
-fn is_silent(cluster: &Cluster, node: &str) -> bool {
-    !cluster.is_on(node) || cluster.is_partitioned(node)
+fn has_kubelet(cluster: &Cluster, node: &str) -> bool {
+    cluster.is_on(node) && !cluster.is_partitioned(node)
+}
+
+/// Without a quorum no controller can write, so the timers of nodes lead to nothing.
+fn has_controllers(cluster: &Cluster) -> bool {
+    cluster.etcd_summary().has_quorum()
 }
 
 /// The API has the length of a back-off only in its message: `back-off 20s restarting failed …`.

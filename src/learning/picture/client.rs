@@ -58,6 +58,14 @@ pub enum Loss {
     Untrusted,
 }
 
+impl Client {
+    /// Its share of failed requests, applied to the rate that it was given. Measured rates flicker around that.
+    #[must_use]
+    pub fn lost_per_second(&self) -> u64 {
+        (self.traffic.lost * u64::from(self.rate)).div_ceil(self.traffic.total().max(1))
+    }
+}
+
 impl From<Flow> for Traffic {
     fn from(flow: Flow) -> Self {
         let loss = flow.failure.and_then(|outcome| match outcome {

@@ -18,7 +18,8 @@
 //! | [`gate`] [`obstacle`] | NetworkPolicies; what stops a client |
 //! | [`access`] [`forbidden`] | who may do what; who was refused |
 //! | [`claim`] [`quota`] | disks, and limits |
-//! | [`ruler`] [`news`] | the end of a Pod; the sentence below the picture |
+//! | [`problem`] [`news`] | all that needs attention; the sentence below the picture |
+//! | [`ruler`] | the end of a Pod |
 //! | [`echo`] [`rejection`] | what the last command has touched; the last that the API has refused |
 //! | `source` `census` `warning` `secrecy` | reading the cluster, all its Pods and its Events; leaving out what would give an answer away |
 
@@ -42,6 +43,7 @@ pub mod obstacle;
 pub mod options;
 pub mod placement;
 pub mod pod;
+pub mod problem;
 pub mod quota;
 pub mod rejection;
 pub mod ruler;
@@ -186,6 +188,11 @@ impl Picture {
     /// The Pods that are not only counted.
     pub fn pods(&self) -> impl Iterator<Item = &PodCard> {
         self.workloads().flat_map(|workload| &workload.pods)
+    }
+
+    pub fn claims(&self) -> impl Iterator<Item = &claim::Claim> {
+        let spare = self.bands.iter().flat_map(|band| &band.spare_claims);
+        self.workloads().flat_map(|workload| &workload.claims).chain(spare)
     }
 
     pub fn clients(&self) -> impl Iterator<Item = &Client> {

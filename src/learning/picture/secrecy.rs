@@ -14,6 +14,7 @@ use crate::news::{Headline, News};
 use crate::obstacle::Obstacle;
 use crate::options::{Options, Show};
 use crate::pod::{Hindrance, PodCard};
+use crate::problem::Problem;
 use crate::ruler::Stop;
 use crate::service::{Gap, LinkState, Service};
 use crate::workload::{Progress, Workload};
@@ -65,7 +66,7 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
 
 /// How requests fail is often what a question asks.
 pub(crate) fn apply_to_news(news: &mut News, options: &Options) {
-    if let Headline::Losing { loss, .. } = &mut news.what
+    if let Headline::Problem(Problem::Losing { loss, .. }) = &mut news.what
         && (options.symptoms_only || !options.veil.is_empty())
     {
         *loss = None;

@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::Cluster;
 use podlab_cluster::workstation::word_calls;
+use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime};
 
 use crate::failure::Script;
@@ -57,6 +57,10 @@ impl Player {
     #[must_use]
     pub fn schedule(&self) -> &Schedule {
         &self.schedule
+    }
+
+    pub fn submit(&mut self, input: Input) {
+        self.cluster.submit(input);
     }
 
     pub fn run_for(&mut self, span: SimDuration) {

@@ -143,7 +143,14 @@ impl Cue {
         }
     }
 
-    /// The same for a failure that is already planned. It is repaired after `lasts`.
+    /// Something that a user has done this long after the arrival. No schedule plays it.
+    #[must_use]
+    pub fn of_user(at: SimDuration, deed: Deed) -> Self {
+        let commands = Vec::new();
+        Self { entry: 0, slot: 0, at, after_step: None, deed, expect: None, commands, plan: None }
+    }
+
+    /// Like [`Self::of_failure`], for a failure that is already planned. It is repaired after `lasts`.
     #[must_use]
     pub fn of_plan(plan: Arc<Plan>, lasts: Option<SimDuration>, cluster: &Cluster) -> Self {
         let wanted = Break { failure: plan.failure.name.clone(), lasts, ..Break::default() };

@@ -22,6 +22,14 @@ impl Past {
         Self::from(session.checkpoints.latest_until(session.arrived_at()), session)
     }
 
+    /// The session as it was at an instant, with the inputs of that instant.
+    #[must_use]
+    pub fn at(session: &Session, at: SimTime) -> Self {
+        let mut past = Self::from(session.checkpoints.latest_until(at), session);
+        past.advance(session, at);
+        past
+    }
+
     pub(super) fn from(checkpoint: &Checkpoint, session: &Session) -> Self {
         let mut lesson = checkpoint.lesson.clone();
         // In a class, texts may have arrived since the checkpoint was made.
@@ -37,6 +45,12 @@ impl Past {
     #[must_use]
     pub fn lesson(&self) -> &Lesson {
         &self.lesson
+    }
+
+    /// How many entries of the journal it has had.
+    #[must_use]
+    pub fn journal_len(&self) -> usize {
+        self.journal_len
     }
 
     /// Replays the journal up to `at`. The session has to be on the branch that this was taken from.

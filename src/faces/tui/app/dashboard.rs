@@ -4,8 +4,9 @@
 use podlab_app::action::{Action, TimeCommand, View};
 use podlab_app::dashboard::actions::{self, Effect};
 use podlab_app::dashboard::fixes::{self, Next};
+use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
-use podlab_app::dashboard::{self, Command, keys, prevent, repair, timeline};
+use podlab_app::dashboard::{self, Command, keys, repair, timeline};
 use podlab_app::guidance::suggestion;
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::lab::saving::Saved;
@@ -20,13 +21,14 @@ use podlab_model::ObjectKey;
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::{class_sync, default_action, keyboard, lab, long_output, shell, views};
-use crate::screen::dashboard::{Inspector, palette};
+use crate::screen::dashboard::{Inspector, item_of};
+use crate::screen::lab::FailureList;
 use crate::screen::menu::Menu;
 use crate::screen::ui_command::UiCommand;
 
 /// Injects the failure of this name into its most likely target.
 pub fn inject(app: &mut super::App, failure: &str) {
-    let command = Command::Inject { failure: failure.to_owned(), is_aimed: false };
+    let command = Command::Inject(failure.to_owned());
     app.ui.execute(UiCommand::Dashboard(command));
     app.settle();
 }
@@ -169,12 +171,10 @@ pub(crate) fn execute(ui: &mut Ui, command: Command) {
         Command::Select(key) => select(ui, &key),
         Command::Numbered(number) => act(ui, |scene| actions::choose(scene, number)),
         Command::Scale { is_up } => act(ui, |scene| actions::scale(scene, is_up)),
-        Command::Inject { failure, is_aimed } => {
-            act(ui, |scene| actions::inject_named(scene, &failure, is_aimed));
-        }
+        Command::Inject(failure) => act(ui, |scene| actions::inject_named(scene, &failure)),
         Command::Repair => act(ui, |scene| {
             let repair = repair::of(scene).ok_or_else(|| repair::refusal(scene))?;
-            Ok(LabCommand::Run(repair.script))
+            Ok(repair.into_command())
         }),
         Command::Fix => ask_for_fix(ui),
         Command::Inspect => {
@@ -183,8 +183,15 @@ pub(crate) fn execute(ui: &mut Ui, command: Command) {
             }
         }
         Command::Search => {
-            if let Some(menu) = with_scene(ui, palette::menu) {
-                ui.stack.push(Box::new(menu));
+            let selected = with_scene(ui, |scene| scene.selected.as_ref().map(item_of));
+            ui.execute(FailureList::open(selected.flatten()));
+        }
+        Command::ShowRow(index) => {
+            let at = with_scene(ui, |scene| History::of(scene).rows.get(index).map(|row| row.at));
+            let present = ui.session().map(|session| session.present());
+            if let Some(at) = at.flatten().filter(|at| Some(*at) <= present) {
+                ui.execute(UiCommand::Time(TimeCommand::LookAt(timeline::seen_at(at))));
+                ui.show(View::Lesson);
             }
         }
         Command::PreviousEvent => match with_scene(ui, timeline::previous_event).flatten() {
@@ -194,8 +201,8 @@ pub(crate) fn execute(ui: &mut Ui, command: Command) {
         Command::NextEvent => go_to_next_event(ui),
         Command::Save => {
             let lab = ui.active.as_ref().map(|active| &active.view().lab);
-            let is_unchanged =
-                lab.is_some_and(|it| it.programme().is_some() && it.monitor.steps().is_empty());
+            let is_unchanged = lab
+                .is_some_and(|it| it.programme().is_some() && it.live.actions().next().is_none());
             lab::execute(
                 ui,
                 LabCommand::Save(if is_unchanged { Saved::Experiment } else { Saved::Steps }),
@@ -267,11 +274,8 @@ fn ask_for_fix(ui: &mut Ui) {
     }
     // The user may have changed the value of the chosen fix.
     let has_chosen = ui.active.as_ref().is_some_and(|it| it.view().lab.protection.is_some());
-    if has_chosen
-        && ui.stack.contains(ScreenName::Prevent)
-        && let Some(index) = with_scene(ui, prevent::chosen).flatten()
-    {
-        return apply_fix(ui, index);
+    if has_chosen && ui.stack.contains(ScreenName::Prevent) {
+        return lab::execute(ui, LabCommand::ApplyProtection);
     }
 
     ui.in_session(|active| active.view_mut().dashboard.fixes.is_wanted = true);
@@ -281,31 +285,24 @@ fn ask_for_fix(ui: &mut Ui) {
 /// Takes the next step towards the fix that the user has asked for.
 fn pursue_fix(ui: &mut Ui) {
     let Some(next) = with_scene(ui, fixes::next) else { return };
-    let is_over = !matches!(next, Next::Wait | Next::Skip);
+    let is_over = !matches!(next, Next::Wait);
     ui.in_session(|active| active.view_mut().dashboard.fixes.is_wanted = !is_over);
 
     match next {
         Next::Wait => {}
-        Next::Skip => lab::execute(ui, LabCommand::Skip),
         Next::Apply(index) => {
             lab::execute(ui, LabCommand::SetProtection { index, value: None });
-            apply_fix(ui, index);
+            lab::execute(ui, LabCommand::ApplyProtection);
         }
         Next::Refuse(reason) => ui.notifier.show(reason, Meaning::Warning),
     }
-}
-
-fn apply_fix(ui: &mut Ui, index: usize) {
-    let title = with_scene(ui, |scene| fixes::title(scene, index)).flatten();
-    ui.in_session(|active| active.view_mut().dashboard.fixes.applied = title);
-    lab::execute(ui, LabCommand::ApplyProtection);
 }
 
 pub(crate) fn has_work(ui: &Ui) -> bool {
     let view = ui.active.as_ref().map(ActiveSession::view);
     view.is_some_and(|view| {
         let fixes = &view.dashboard.fixes;
-        fixes.is_wanted || fixes.is_running_variants() || is_shown(ui) && fixes.has_work(&view.lab)
+        fixes.is_wanted || fixes.is_running_variants()
     })
 }
 
@@ -315,13 +312,6 @@ pub(crate) fn work(ui: &mut Ui) {
     }
     let Some(active) = &mut ui.active else { return };
     ui.is_dirty |= active.with_fixes(|fixes, _, _| fixes.poll_variants());
-    if dashboard::is_shown(active) {
-        ui.is_dirty |= active.with_fixes(|fixes, lab, _| fixes.work(lab));
-    } else if active.view().dashboard.fixes.is_wanted {
-        // In the web app and the plain mode, the lab itself compares the fixes for its account.
-        active.with_lab(|lab, session| lab.work(session));
-    }
-
     if active.view().dashboard.fixes.is_wanted {
         pursue_fix(ui);
         ui.is_dirty = true;

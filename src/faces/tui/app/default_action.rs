@@ -32,6 +32,9 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
         Action::Language => UiCommand::Open(Box::new(languages::menu(&ui.locale))),
         Action::Prompt => UiCommand::Open(Box::new(Prompt::new(""))),
         Action::Command => UiCommand::Open(Box::new(CommandLine::default())),
+        Action::Fault if super::dashboard::is_shown(ui) => {
+            UiCommand::Dashboard(podlab_app::dashboard::Command::Search)
+        }
         Action::Fault => FailureList::open(None),
         Action::Speeds => UiCommand::Open(Box::new(speeds::menu(&context, ui.session()?))),
         Action::NextLesson => UiCommand::open_next(ending::next_lesson(&context)?, context.locale),

@@ -110,8 +110,9 @@ pub(super) fn settle(ui: &mut Ui) {
 
     if active.view_mut().lab.take_ending() && is_experiment(active.session.scenario()) {
         let (lab, is_busy) = (&active.view().lab, active.has_full_screen_program());
-        let is_reading =
-            lab.shows_own_failure || lab.chosen_entry.is_some() || lab.draft.mistake.is_some();
+        let is_reading = lab.live.last_failure().is_some()
+            || lab.chosen_row.is_some()
+            || lab.draft.mistake.is_some();
         let has_entries = lab.timeline().is_some_and(|it| !it.items.is_empty());
         let is_at_story = ui.stack.screens().iter().all(|it| {
             matches!(

@@ -5,8 +5,8 @@ use podlab_app::action::{Action, Half, Resize, TimeCommand, View};
 use podlab_app::guidance::{keys, question, shortcut, suggestion, timed_event};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::keymap::{self, Topic};
+use podlab_app::lab::history_pane;
 use podlab_app::lab::list::search_in_line;
-use podlab_app::lab::{account, programme};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Keyboard;
@@ -423,8 +423,8 @@ pub(super) fn go_on(ui: &mut Ui) -> bool {
     let is_watching = timed_event::is_shown(&context);
     let is_at_results = context.active.is_some_and(|it| {
         it.view().shows_lanes
-            && programme::shown(it).is_some()
-            && account::on_enter(&context, it).is_none()
+            && it.view().lab.programme().is_some()
+            && history_pane::on_enter(&context, it).is_none()
     });
 
     if is_at_results

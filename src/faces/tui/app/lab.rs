@@ -1,11 +1,12 @@
 //! Opens and closes the panes of the lab, and gives it time to work.
 
 use podlab_app::action::View;
+use podlab_app::dashboard::prevent;
 use podlab_app::guidance::suggestion;
 use podlab_app::lab::saving::{Saved, has_typed_changes};
-use podlab_app::lab::state::{Lab, LabCommand, Shown};
-use podlab_app::lab::{account, board, programme, typed};
-use podlab_app::locale::LocaleExt;
+use podlab_app::lab::state::{Lab, LabCommand, Notice, Shown};
+use podlab_app::lab::{board, fix_tests, typed};
+use podlab_app::locale::{LocaleExt, minutes_and_seconds};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
@@ -19,23 +20,26 @@ use podlab_session::{Input, Session, written_files};
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::{dashboard, default_action, experiment, shell};
-use crate::screen::lab::{AccountScreen, FailureList};
+use crate::screen::lab::{FailureList, HistoryScreen};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
 
 pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
-    let can_change_masters = account::can_change_masters(&ui.context(ScreenName::Account));
+    let can_change_masters = prevent::can_change_masters(&ui.context(ScreenName::Account));
     let Some(active) = &mut ui.active else { return };
     let chosen = active.view().lab.chosen_protection();
     let changes_cluster = matches!(
         command,
         LabCommand::Break(_)
+            | LabCommand::RepairAndBreak(_)
             | LabCommand::Repair(_)
             | LabCommand::Run(_)
             | LabCommand::AddNode(_)
             | LabCommand::ApplyProtection
             | LabCommand::RunAgain
     );
+
+    let asks_for_history = matches!(command, LabCommand::ShowHistory | LabCommand::Board(_));
 
     match command {
         LabCommand::Save(what) => {
@@ -46,7 +50,7 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
         }
         LabCommand::Edit => return experiment::edit(ui),
         LabCommand::RestoreEdits => return experiment::restore_edits(ui),
-        LabCommand::RunAgain if programme::shown(active).is_some() => {
+        LabCommand::RunAgain if active.view().lab.programme().is_some() => {
             return experiment::run_again(ui);
         }
         LabCommand::ApplyProtection if chosen.is_none() => {
@@ -60,21 +64,29 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
         }
         command => {
             let opens_text =
-                matches!(command, LabCommand::ChooseEntry(_) | LabCommand::ShowProtection(_));
+                matches!(command, LabCommand::ChooseRow(_) | LabCommand::ShowProtection(_));
             active.with_lab(|lab, session| lab.execute(session, command));
-            if opens_text && is_covered_by_chart(ui) {
+            if opens_text && !dashboard::is_shown(ui) && is_covered_by_chart(ui) {
                 ui.show(View::Lesson);
             }
         }
     }
 
-    if !dashboard::is_shown(ui) {
-        show_account(ui);
-    } else if changes_cluster
-        && (ui.stack.view() != View::Lesson || ui.stack.has_screen_over_view())
-    {
-        ui.show(View::Lesson);
+    if dashboard::is_shown(ui) {
+        if changes_cluster && (ui.stack.view() != View::Lesson || ui.stack.has_screen_over_view()) {
+            ui.show(View::Lesson);
+        }
+    } else if asks_for_history || has_no_strip(ui) {
+        show_history(ui);
+    } else if shown(ui) == Some(Shown::List) {
+        ui.execute(UiCommand::ReturnToStory);
     }
+}
+
+/// Below a lesson, a strip has the status. Scripted keys and the web app's sandboxes use the pane.
+fn has_no_strip(ui: &Ui) -> bool {
+    ui.preferences.keyboard == Keyboard::Script
+        || ui.session().is_some_and(|session| session.lesson().is_sandbox())
 }
 
 fn change_masters(ui: &mut Ui, masters: u32) {
@@ -135,7 +147,7 @@ pub(super) fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
     let filter = SecretFilter::new(origin, active.session.cluster());
     let written = computer.destination.write(&name, text.as_bytes(), &filter)?;
     let folder = computer.destination.name(locale);
-    let is_of_failure = what == Saved::Experiment && programme::shown(active).is_none();
+    let is_of_failure = what == Saved::Experiment && active.view().lab.programme().is_none();
     if is_of_failure || folder.is_none() {
         let bytes = written.content().to_vec();
         computer.note_saved(&name, &bytes);
@@ -182,6 +194,7 @@ pub(crate) fn finish_skip(ui: &mut Ui) {
     while let Some(active) = ui.active.as_mut().filter(|it| it.view().lab.is_skipping()) {
         active.with_lab(|lab, session| lab.work(session));
     }
+    ui.in_session(|active| active.with_lab(|lab, session| lab.finish_measuring(session)));
 }
 
 /// Goes from one session to another, and asks first if that would lose something.
@@ -196,11 +209,9 @@ pub(super) fn visit(ui: &mut Ui, name: &str) {
 /// Whoever has come for the lab wants to choose a failure.
 pub(super) fn greet(ui: &mut Ui) {
     let is_lab = ui.session().is_some_and(|it| it.scenario().name() == catalog::LAB);
-    let has_result =
-        ui.active.as_ref().is_some_and(|it| it.view().lab.follower.trouble().is_some());
     if is_lab
         && !dashboard::is_shown(ui)
-        && !has_result
+        && !has_failure(ui)
         && ui.loading.is_none()
         && ui.class.is_none()
         && !ui.attempts.is_viewing
@@ -212,10 +223,13 @@ pub(super) fn greet(ui: &mut Ui) {
 
 /// For a sandbox that was left in the middle of a failure.
 pub(super) fn return_to_account(ui: &mut Ui) {
-    let sandbox = ui.active.as_ref().filter(|it| it.session.lesson().is_sandbox());
-    if sandbox.is_some_and(|it| it.view().lab.follower.trouble().is_some()) {
-        show_account(ui);
+    if has_failure(ui) && ui.session().is_some_and(|session| session.lesson().is_sandbox()) {
+        show_history(ui);
     }
+}
+
+fn has_failure(ui: &Ui) -> bool {
+    ui.active.as_ref().is_some_and(|active| active.view().lab.live.last_failure().is_some())
 }
 
 fn shown(ui: &Ui) -> Option<Shown> {
@@ -226,14 +240,26 @@ fn shown(ui: &Ui) -> Option<Shown> {
     }
 }
 
-fn show_account(ui: &mut Ui) {
+fn show_history(ui: &mut Ui) {
     if shown(ui) != Some(Shown::Account) && !dashboard::is_shown(ui) {
         ui.stack.return_to_story();
-        ui.stack.push(Box::new(AccountScreen::default()));
+        ui.stack.push(Box::new(HistoryScreen::default()));
     }
 }
 
 pub(super) fn settle(ui: &mut Ui) {
+    match ui.active.as_mut().and_then(|active| active.view_mut().lab.take_notice()) {
+        Some(Notice::Skipped(span)) => {
+            let text = ui.locale.sentence("lab-skipped", &[("time", &minutes_and_seconds(span))]);
+            ui.notifier.show(text, Meaning::Accent);
+        }
+        Some(Notice::Refused(error)) => {
+            let text = ui.locale.sentence("lab-refused", &[("error", &error)]);
+            ui.notifier.show(text, Meaning::Warning);
+        }
+        None => {}
+    }
+
     // The dashboard shows every result in place.
     if dashboard::is_shown(ui) {
         return ui.in_session(|active| {
@@ -251,17 +277,18 @@ pub(super) fn settle(ui: &mut Ui) {
         && ui.stack.view() == View::Lesson
         && !ui.stack.has_screen_over_view();
     // A script has been written for the screens that it knows.
-    let may_open = shows_lesson && !is_busy && ui.preferences.keyboard == Keyboard::Shell;
+    let may_open =
+        shows_lesson && !is_busy && ui.preferences.keyboard == Keyboard::Shell && has_no_strip(ui);
 
     let Some(active) = &mut ui.active else { return };
     let is_announced = active.with_lab(|lab, session| {
         lab.follow(session);
-        lab.take_announcement(session)
+        lab.take_new_check(session) || lab.take_new_failure()
     });
     // A board was asked for, so it opens in any view and with any keyboard.
     let is_asked_for = board::shown(active).is_some() && !is_busy && !ui.is_plain;
     if is_announced && (may_open || is_asked_for) {
-        show_account(ui);
+        show_history(ui);
         shell::open(ui);
     }
 
@@ -270,8 +297,7 @@ pub(super) fn settle(ui: &mut Ui) {
     let is_at_story = ui.stack.story_depth() == LESSON_DEPTH && !ui.stack.has_screen_over_view();
     if is_experiment && is_at_story && ui.stack.view() == View::Lesson && !ui.is_plain {
         let had_shell = ui.stack.front().name() == ScreenName::Prompt;
-        ui.in_session(|active| active.view_mut().lab.shows_own_failure = false);
-        show_account(ui);
+        show_history(ui);
         if had_shell || ui.preferences.keyboard == Keyboard::Shell {
             shell::open(ui);
         }
@@ -285,16 +311,38 @@ pub(super) fn settle(ui: &mut Ui) {
 pub(super) fn is_at_programme(ui: &Ui) -> bool {
     ui.stack.front().name() == ScreenName::Account
         && ui.stack.view() == View::Lesson
-        && ui.active.as_ref().and_then(programme::shown).is_some()
+        && ui.active.as_ref().is_some_and(|active| active.view().lab.programme().is_some())
 }
 
-pub(super) fn has_work(ui: &Ui) -> bool {
-    ui.active.as_ref().is_some_and(|active| active.view().lab.has_work())
+/// Whether the results of the fixes are on the screen, or the user waits for them.
+fn tests_fixes(ui: &Ui) -> bool {
+    let Some(active) = &ui.active else { return false };
+    let is_asked_for =
+        active.view().dashboard.fixes.is_wanted || ui.stack.contains(ScreenName::Prevent);
+    let is_offered = dashboard::is_shown(ui) || active.view().lab.shown == Some(Shown::Account);
+    is_asked_for || is_offered && fix_tests::start_unasked(active.session.cluster())
 }
 
-pub(super) fn work(ui: &mut Ui) {
-    if has_work(ui) {
-        ui.in_session(|active| active.with_lab(|lab, session| lab.work(session)));
+pub(crate) fn has_work(ui: &Ui) -> bool {
+    let lab = ui.active.as_ref().map(|active| &active.view().lab);
+    lab.is_some_and(|lab| lab.is_skipping() || lab.is_measuring(tests_fixes(ui)))
+}
+
+pub(crate) fn work(ui: &mut Ui) {
+    if !has_work(ui) {
+        return;
+    }
+    let tests_fixes = tests_fixes(ui);
+    let Some(active) = &mut ui.active else { return };
+
+    let has_changed = active.with_lab(|lab, session| {
+        let is_skipping = lab.is_skipping();
+        if is_skipping {
+            lab.work(session);
+        }
+        is_skipping || lab.measure(session, tests_fixes)
+    });
+    if has_changed {
         ui.is_dirty = true;
         ui.settle();
     }

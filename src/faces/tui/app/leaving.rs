@@ -162,8 +162,8 @@ fn unsaved(ui: &Ui) -> Option<Unsaved> {
 }
 
 fn steps(ui: &Ui, active: &ActiveSession) -> Option<Steps> {
-    let steps = active.view().lab.monitor.steps();
-    Some(Steps { session: ui.sessions_opened, count: steps.len(), last_at: steps.last()?.at })
+    let steps = || active.view().lab.live.actions().filter_map(|item| item.step());
+    Some(Steps { session: ui.sessions_opened, count: steps().count(), last_at: steps().last()?.at })
 }
 
 fn describe(ui: &Ui, unsaved: &Unsaved) -> String {

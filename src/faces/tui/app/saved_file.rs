@@ -111,7 +111,7 @@ fn has_own_work(ui: &Ui) -> bool {
     let Some((active, origin)) = ui.active.as_ref().zip(ui.origin.as_ref()) else { return false };
 
     ui.has_unsaved_work()
-        || !active.view().lab.monitor.steps().is_empty()
+        || active.view().lab.live.actions().next().is_some()
         || active.commands().next().is_some()
         || draft::text(&active.session) != text_to_edit(&origin.opened)
 }

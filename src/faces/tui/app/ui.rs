@@ -299,12 +299,6 @@ impl Ui {
         match command {
             _ if super::exam_start::intercepts(self, &command) => {}
             UiCommand::Handled => {}
-            // The dashboard has one list of all that can be done.
-            UiCommand::Open(screen)
-                if screen.name() == ScreenName::Failures && super::dashboard::is_shown(self) =>
-            {
-                super::dashboard::execute(self, podlab_app::dashboard::Command::Search);
-            }
             UiCommand::Dashboard(command) => super::dashboard::execute(self, command),
             UiCommand::Action(action) => self.dispatch_at(LESSON_DEPTH, &action),
             UiCommand::Open(screen) => {

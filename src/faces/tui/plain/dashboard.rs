@@ -2,10 +2,10 @@
 
 use podlab_app::action::Action;
 use podlab_app::context::Context;
-use podlab_app::dashboard::report::Report;
 use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::status::Status;
 use podlab_app::dashboard::{Command, actions, keys, objects};
-use podlab_app::lab::plain::PrintedAccount;
+use podlab_app::lab::plain::PrintedHistory;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::dashboard as sentences;
 use podlab_app::screen_name::ScreenName;
@@ -20,7 +20,7 @@ const FIX_SLICES_MAX: usize = 10_000;
 /// What has been printed about the failures in a session.
 #[derive(Default)]
 pub(super) struct PrintedResults {
-    account: PrintedAccount,
+    history: PrintedHistory,
     has_greeted: bool,
     selected: Option<ObjectKey>,
     headline: Option<Gist>,
@@ -74,6 +74,7 @@ impl PrintedResults {
             return None;
         }
 
+        lab::finish_skip(&mut app.ui);
         let context = app.ui.context(ScreenName::Lesson);
         let scene = Scene::of(&context)?;
         let say = |id| vec![Block::Text(context.text(id))];
@@ -95,11 +96,12 @@ impl PrintedResults {
                 None => say("dashboard-plain-select-first"),
             },
             Request::Headline => {
-                let report = Report::of(&scene);
-                self.headline = Some(Gist::of(&scene, &report));
+                let status = Status::of(&scene);
+                self.headline = Some(Gist::of(&scene, &status));
                 let hint =
                     podlab_app::dashboard::fixes::hint(&scene).map(|(it, _)| Block::Text(it));
-                sentences::headline(&scene, &report).into_iter().chain(hint).collect()
+                let blocks = [sentences::status(&scene, &status), sentences::history(&scene)];
+                blocks.concat().into_iter().chain(hint).collect()
             }
             Request::Chart => sentences::chart(&scene),
             // An action never hits an object that was not announced.
@@ -125,7 +127,7 @@ impl PrintedResults {
 
     /// What has not been printed yet.
     pub(super) fn news(&mut self, context: &Context<'_>) -> Vec<Block> {
-        let mut blocks = self.account.news(context);
+        let mut blocks = self.history.news(context);
         let Some(active) = context.active.filter(|it| it.session.lesson().is_sandbox()) else {
             return blocks;
         };
@@ -134,8 +136,10 @@ impl PrintedResults {
         }
 
         // Scripts that never select anything get no headlines.
-        let now =
-            (active.session.now().as_micros() / 1_000_000, active.view().lab.monitor.steps().len());
+        let now = (
+            active.session.now().as_micros() / 1_000_000,
+            active.view().lab.live.actions().count(),
+        );
         if has_selected(context)
             && self.checked_at.replace(now) != Some(now)
             && let Some(scene) = Scene::of(context)
@@ -152,24 +156,25 @@ impl PrintedResults {
             blocks.extend(sentences::selection(scene));
         }
 
-        let report = Report::of(scene);
-        let gist = Some(Gist::of(scene, &report));
+        let status = Status::of(scene);
+        let gist = Some(Gist::of(scene, &status));
         if self.headline != gist {
             self.headline = gist;
-            blocks.extend(sentences::headline(scene, &report));
+            blocks.extend(sentences::status(scene, &status));
         }
         blocks
     }
 }
 
 impl Gist {
-    fn of(scene: &Scene<'_>, report: &Report) -> Self {
+    fn of(scene: &Scene<'_>, status: &Status) -> Self {
+        let text = String::from_iter(status.rows.iter().map(|row| row.text(scene)));
         // Only a word that starts with a digit is a figure: `master-2` is a name.
-        let pieces = report.headline.text.split(|sign: char| !sign.is_ascii_graphic());
+        let pieces = text.split(|sign: char| !sign.is_ascii_graphic());
         let names = pieces.filter(|word| !word.starts_with(|sign: char| sign.is_ascii_digit()));
-        let chinese = report.headline.text.chars().filter(|sign| !sign.is_ascii());
+        let chinese = text.chars().filter(|sign| !sign.is_ascii());
         let words = String::from_iter(names) + &String::from_iter(chinese);
-        Self { words, steps: scene.steps().len() }
+        Self { words, steps: scene.steps().count() }
     }
 }
 
@@ -186,6 +191,7 @@ fn press(app: &mut App, command: Command) -> Vec<Block> {
         if !dashboard::has_work(ui) {
             break;
         }
+        lab::work(ui);
         dashboard::work(ui);
     }
 

@@ -166,12 +166,12 @@ fn each_failure_of_the_lab_does_the_same_harms_when_it_is_saved_and_run() {
             lab.run_for(session, SimDuration::from_secs(10));
             let plan = failure::Plan::new(failure, session.cluster(), None).unwrap();
             lab.execute(session, podlab_app::lab::state::LabCommand::Break(plan.into()));
-            while let Some(interval) = lab.follower.interval() {
-                session.run_for(interval);
-                lab.follow(session);
+            while lab.awaits_result() {
+                lab.run_for(session, SimDuration::from_secs(1));
+                lab.finish_measuring(session);
             }
         });
-        let in_lab = harms(active.view().lab.follower.account().unwrap());
+        let in_lab = harms(active.view().lab.live.last_failure().unwrap().account().unwrap());
 
         let file = load("saved.yaml", &saved(&mut learner, "'save' enter")).unwrap();
         let played = Programme::finished(Run::open(file.into(), 1).unwrap());

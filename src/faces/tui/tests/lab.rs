@@ -20,11 +20,11 @@ pub(super) fn assert_says(learner: &mut Learner, expected: &str) {
 /// Presses enter until the account has ended and its protections are compared.
 pub(super) fn skip_to_the_end(learner: &mut Learner) {
     for _ in 0..30 {
-        while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
+        while crate::app::lab::has_work(&learner.app.ui) {
             learner.app.tick(0);
         }
         learner.wait(SimDuration::from_secs(1));
-        if learner.app.ui.active.as_ref().unwrap().view().lab.follower.interval().is_none() {
+        if !learner.app.ui.active.as_ref().unwrap().view().lab.awaits_result() {
             return;
         }
         learner.press("enter");
@@ -167,7 +167,7 @@ fn while_a_question_is_open_the_account_gives_nothing_away() {
 
 /// Lets a skip or a repair run to its end.
 pub(super) fn finish_work(learner: &mut Learner) {
-    while learner.app.ui.active.as_ref().unwrap().view().lab.has_work() {
+    while crate::app::lab::has_work(&learner.app.ui) {
         learner.app.tick(0);
     }
     learner.wait(SimDuration::from_secs(1));

@@ -28,7 +28,7 @@ fn without_probe() -> std::sync::Arc<podlab_scenario::Scenario> {
 
 fn runs(learner: &Learner, failure: &str) -> Vec<RunRow> {
     let lab = &learner.app.ui.active.as_ref().unwrap().view().lab;
-    lab.follower.runs().table(failure).unwrap().rows
+    lab.live.runs().table(failure).unwrap().rows
 }
 
 /// Chooses a protection by its number, applies it, and expects the next run to be better.

@@ -1,12 +1,12 @@
-//! Draws the [failure that a step has released](timed_event) above the task: its headline, and the
-//! requests over time.
+//! Draws the status and the requests over time above a lesson's task, [during a failure](timed_event).
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::dashboard::chart;
-use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::status::Status;
 use podlab_app::guidance::timed_event;
 use podlab_app::text::cut;
 
@@ -21,7 +21,7 @@ const INDENT: u16 = 3;
 
 /// `context.body` is the whole terminal.
 pub(crate) fn rows(context: &ScreenContext<'_>) -> u16 {
-    if !timed_event::is_shown(context) {
+    if !timed_event::shows_status(context) {
         0
     } else if context.body.height >= TALL_TERMINAL_ROWS {
         HEADLINE_ROWS + 3
@@ -35,9 +35,9 @@ pub(crate) fn paint(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer
         return;
     }
     let Some(scene) = Scene::of(context) else { return };
-    let report = Report::of(&scene);
+    let (status, history) = (Status::of(&scene), History::of(&scene));
 
-    let headline = timed_event::headline(&scene, &report);
+    let headline = timed_event::headline(&scene, &status);
     let columns = usize::from(area.width.saturating_sub(INDENT + 1)).max(1);
     let mut rows = text::wrap(&headline.text, columns);
     if rows.len() > HEADLINE_ROWS.into() {
@@ -60,7 +60,9 @@ pub(crate) fn paint(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer
         height: area.height - HEADLINE_ROWS,
     };
     let lanes = usize::from(place.height - 1).max(1);
-    let Some(chart) = chart::of(&scene, &report, place.width.into(), lanes) else { return };
+    let Some(chart) = chart::of(&scene, &status, &history, place.width.into(), lanes) else {
+        return;
+    };
 
     // The first line has only the marks, which the headline explains.
     let lines = chart.lines(context.symbols).into_iter().skip(1).map(|parts| {

@@ -2,21 +2,25 @@
 
 use podlab_classroom::answers::{Cost, Effect, Hindrance, Recovery};
 use podlab_engine::SimTime;
-use podlab_lab::{Account, Ending, Follower, HarmKind, whole_seconds};
+use podlab_lab::{Account, Ending, HarmKind, LiveRun, Standing, whole_seconds};
 
 /// What has become of the order of the instant `at`, whose effect was last `known`.
-pub(super) fn follow(follower: &Follower, at: SimTime, known: Effect) -> Effect {
-    let failed = Effect::Impossible(Hindrance::CommandFailed);
-    match (known, follower.watch_since(at)) {
-        (Effect::Repairing, _) if follower.repairs().is_running() => known,
-        (Effect::Repairing, _) if follower.repairs().refusal().is_some() => failed,
+pub(super) fn follow(live: &LiveRun, at: SimTime, known: Effect) -> Effect {
+    let item = live.actions().rfind(|item| item.step().is_some_and(|step| step.at == at));
+    match (known, item) {
+        (Effect::Repairing | Effect::Preparing | Effect::Happened(_), Some(item))
+            if item.refusal.is_some() || item.error().is_some() =>
+        {
+            Effect::Impossible(Hindrance::CommandFailed)
+        }
+        (Effect::Repairing, Some(item)) if item.standing() == Standing::Running => known,
         (Effect::Repairing, _) => Effect::Repaired,
-        (Effect::Preparing | Effect::Happened(_), Some(watch)) => match watch.account() {
-            _ if watch.has_failed() => failed,
-            Some(account) => Effect::Happened(Some(cost(account))),
-            None => Effect::Preparing,
+        (Effect::Preparing | Effect::Happened(_), Some(item)) => match item.account() {
+            Some(account) if !item.is_unattributed => Effect::Happened(Some(cost(account))),
+            _ if item.is_preparing() => Effect::Preparing,
+            _ => Effect::Happened(None),
         },
-        // Another failure has taken its place, or the learner has gone back to before it.
+        // The learner has gone back to before it.
         _ => known,
     }
 }

@@ -143,8 +143,7 @@ impl ClassLink {
             Role::Seat(seat) => {
                 let last = active.screens().filter_map(|screen| screen.commands().back());
                 let command = last.max_by_key(|it| it.started_at).map_or("", |it| &*it.line);
-                let follow =
-                    |at, known| measurement::follow(&active.view().lab.follower, at, known);
+                let follow = |at, known| measurement::follow(&active.view().lab.live, at, known);
                 let answer =
                     seat.client.attempt.as_mut().and_then(|it| answers::updated(it, follow));
                 let now = Standing::of(active.session.present_lesson(), command, answer);

@@ -1,5 +1,7 @@
 //! The numbered actions of each kind of object, and what they do to the selected one.
 
+use std::sync::Arc;
+
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::{self, Need, Plan, Purpose, Script, Survey};
 
@@ -29,6 +31,8 @@ pub struct NumberedAction {
 enum Slot {
     /// A failure of the catalogue, by name.
     Failure(&'static str),
+    /// The first of these failures that is possible.
+    Either(&'static [&'static str]),
     /// `sigterm`; for a Pod that is already terminating, a forced deletion.
     Delete,
     /// This failure; for a machine that is off, its repair.
@@ -36,11 +40,13 @@ enum Slot {
 }
 
 fn table(role: Role) -> &'static [Slot] {
-    use Slot::{Delete, Failure, Power};
+    use Slot::{Delete, Either, Failure, Power};
+    // A quota or a LimitRange may refuse a Pod that asks for too much.
+    const PENDING: Slot = Either(&["pending", "pending-selector"]);
     match role {
-        Role::Pod => &[Delete, Failure("crash"), Failure("not-ready"), Failure("pending")],
+        Role::Pod => &[Delete, Failure("crash"), Failure("not-ready"), PENDING],
         Role::Workload => {
-            &[Failure("rollout"), Failure("image-pull"), Failure("crash-loop"), Failure("pending")]
+            &[Failure("rollout"), Failure("image-pull"), Failure("crash-loop"), PENDING]
         }
         Role::Service => &[
             Failure("no-endpoints"),
@@ -68,18 +74,14 @@ fn table(role: Role) -> &'static [Slot] {
     }
 }
 
-/// The failures behind the numbered actions of a kind of object.
-pub(super) fn failures_of(role: Role) -> impl Iterator<Item = &'static str> {
-    table(role).iter().map(|slot| match slot {
-        Slot::Failure(name) | Slot::Power(name) => *name,
-        Slot::Delete => "sigterm",
-    })
-}
-
 /// The actions of the selected object.
 #[must_use]
-pub fn numbered(scene: &Scene<'_>) -> Vec<NumberedAction> {
-    let Some(key) = &scene.selected else { return Vec::new() };
+pub fn numbered(scene: &Scene<'_>) -> Arc<Vec<NumberedAction>> {
+    let Some(key) = &scene.selected else { return Arc::default() };
+    scene.active.view.dashboard.actions.get(scene, key.clone(), || numbered_of(scene, key))
+}
+
+fn numbered_of(scene: &Scene<'_>, key: &ObjectKey) -> Vec<NumberedAction> {
     let is_checked = scene.cluster.count_of(Kind::Pod) <= CHECKED_PODS_MAX;
     let survey = is_checked.then(|| Survey::around(scene.cluster, key));
 
@@ -115,17 +117,15 @@ pub fn choose(scene: &Scene<'_>, number: usize) -> Effect {
 ///
 /// # Errors
 /// What the failure needs and the cluster lacks.
-pub fn inject_named(scene: &Scene<'_>, name: &str, is_aimed: bool) -> Effect {
-    match scene.selected.as_ref().filter(|_| is_aimed) {
-        Some(key) => inject(scene, key, name, &Survey::around(scene.cluster, key)),
-        None => plan(scene, name, &Survey::of(scene.cluster))?
-            .map_err(|need| words::needs(scene.context.locale, need)),
-    }
+pub fn inject_named(scene: &Scene<'_>, name: &str) -> Effect {
+    plan(scene, name, &Survey::of(scene.cluster))?
+        .map_err(|need| words::needs(scene.context.locale, need))
 }
 
 fn label(scene: &Scene<'_>, key: &ObjectKey, slot: Slot) -> String {
     match slot {
         Slot::Failure(name) => scene.context.text(&format!("dashboard-action-{name}")),
+        Slot::Either(names) => label(scene, key, Slot::Failure(names[0])),
         Slot::Delete if is_terminating(scene, key) => scene.context.text("dashboard-action-force"),
         Slot::Delete => scene.context.text("dashboard-action-sigterm"),
         Slot::Power(_) if scene.cluster.is_on(&key.name) => {
@@ -145,6 +145,15 @@ fn effect(scene: &Scene<'_>, key: &ObjectKey, slot: Slot, survey: &Survey) -> Ef
         }
         Slot::Power(_) if !scene.cluster.is_on(&key.name) => Ok(repair::power_on(scene, key)),
         Slot::Failure(name) | Slot::Power(name) => inject(scene, key, name, survey),
+        Slot::Either(names) => {
+            let first = inject(scene, key, names[0], survey);
+            first.or_else(|reason| {
+                names[1..]
+                    .iter()
+                    .find_map(|name| inject(scene, key, name, survey).ok())
+                    .ok_or(reason)
+            })
+        }
     }
 }
 

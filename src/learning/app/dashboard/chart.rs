@@ -1,14 +1,17 @@
-//! The chart below the headline: the lanes that the headline is about, and the requests.
+//! The chart below the status: the lanes of the highlighted problem or of the latest action, and the
+//! requests.
 
+use podlab_cluster::ComponentName;
 use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
+use podlab_lab::Standing;
 use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
 use podlab_model::{Kind, ObjectKey};
+use podlab_picture::problem::Problem;
 
-use super::episode::Episode;
-use super::masters;
-use super::report::Report;
+use super::history::History;
 use super::scene::{Role, Scene};
-use crate::lab::time_chart::{Frame, Label, LiveFrame, LiveLane, Mark, TimeChart};
+use super::status::Status;
+use crate::lab::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
 
 /// The lengths of the time axis, in seconds. It takes the first that is long enough.
 const LENGTHS: [u64; 9] = [20, 40, 60, 120, 240, 420, 900, 1_800, 3_600];
@@ -19,37 +22,133 @@ const QUIET_TIME: SimDuration = SimDuration::from_secs(5);
 /// The chart reaches ahead to an entry of the timeline that is due within this time.
 const LOOK_AHEAD: SimDuration = SimDuration::from_secs(120);
 
-/// `rows` includes the row of requests. `None` until recording has started.
-#[must_use]
-pub fn of(scene: &Scene<'_>, report: &Report, columns: usize, rows: usize) -> Option<TimeChart> {
-    let recording = scene.recording()?;
-    let mut seen = SortedSet::new();
-    let ids = report.headline.subjects.iter().filter_map(|subject| recording.find(subject));
-    let ids = Vec::from_iter(ids.filter(|id| seen.insert(*id)).take(rows.saturating_sub(1)));
+/// It starts at an action that is still active, unless that began longer ago than this.
+const LOOK_BACK: SimDuration = SimDuration::from_secs(360);
 
-    let period = period(scene, report, recording, &ids);
-    let counted_from = Episode::of(scene).map_or(period.from, |episode| episode.from);
-    Some(draw(scene, recording, &ids, period, counted_from, columns))
+/// `rows` includes those of the requests. `None` until recording has started.
+#[must_use]
+pub fn of(
+    scene: &Scene<'_>,
+    status: &Status,
+    history: &History<'_>,
+    columns: usize,
+    rows: usize,
+) -> Option<TimeChart> {
+    let (recording, now) = (scene.recording()?, scene.now());
+    let featured = history
+        .featured()
+        .map(|row| row.item.account().map_or(row.at, |account| account.began_at).min(now));
+    let active = history
+        .rows
+        .iter()
+        .find(|row| row.standing == Standing::Active && now.since(row.at) <= LOOK_BACK);
+    let from = active
+        .map(|row| row.at)
+        .filter(|_| status.problem_count() > 1)
+        .into_iter()
+        .chain(featured)
+        .min();
+
+    // The first lane of each problem, the others of the highlighted one, and then whatever has changed.
+    let highlighted = status.highlighted(scene).map(|index| &status.rows[index]);
+    let firsts = highlighted.into_iter().chain(&status.rows).filter_map(|row| row.lanes.first());
+    let mut subjects =
+        Vec::from_iter(firsts.chain(highlighted.into_iter().flat_map(|row| &row.lanes)).cloned());
+    subjects.extend(from.into_iter().flat_map(|from| changed(scene, from)));
+    if subjects.is_empty() {
+        subjects = of_selection(scene, from.unwrap_or(now));
+    }
+    if scene.is_secret() {
+        subjects.clear();
+    }
+
+    let mut seen = SortedSet::new();
+    let ids = subjects
+        .iter()
+        .filter(|subject| !miscounts(scene, subject))
+        .filter_map(|subject| recording.find(subject));
+    let ids = Vec::from_iter(ids.filter(|id| seen.insert(*id)).take(rows.saturating_sub(1)));
+    let period = period(scene, from, status.is_healthy(), recording, &ids);
+    Some(draw(scene, history, recording, &ids, period, columns, rows))
+}
+
+/// The recording does not count a Pod on a silent node as ready, but kubectl and the cluster view do.
+pub(super) fn miscounts(scene: &Scene<'_>, subject: &Subject) -> bool {
+    let Subject::Workload(key) = subject else { return false };
+    let mut nodes =
+        scene.workload(key).into_iter().flat_map(|it| &it.pods).filter_map(|pod| pod.node.as_ref());
+    nodes.any(|node| scene.is_silent(node))
 }
 
 pub(super) fn draw(
     scene: &Scene<'_>,
+    history: &History<'_>,
     recording: &Recording,
     ids: &[LaneId],
     period: Period,
-    counted_from: SimTime,
     columns: usize,
+    rows: usize,
 ) -> TimeChart {
     let lanes = Vec::from_iter(ids.iter().map(|id| live_lane(scene, recording, *id)));
-    let marks = marks(scene, period);
+    let shown = history.rows.iter().filter(|row| period.contains(row.at) && !row.item.only_looks());
+    let marks =
+        Vec::from_iter(shown.map(|row| Mark { at: row.at, text: format!("#{}", row.number) }));
     let zero = scene.active.session.cluster_arrived_at();
     let frame = LiveFrame {
         frame: Frame { period, zero, marks: &marks, columns },
         lanes: &lanes,
-        counted_from,
+        rows,
         now: scene.now(),
     };
     TimeChart::live(scene.context.locale, recording, &frame)
+}
+
+/// The lanes that show a problem, the most telling first.
+pub(super) fn lanes_of_problem(
+    scene: &Scene<'_>,
+    problem: &Problem,
+    causes: &[ObjectKey],
+    affected: &[ObjectKey],
+) -> Vec<Subject> {
+    let mut lanes = Vec::new();
+    match problem {
+        Problem::NoQuorum(_) | Problem::Idle(ComponentName::KubeApiserver) => {
+            lanes.push(Subject::Api)
+        }
+        Problem::Idle(part) => lanes.push(Subject::Leader(*part)),
+        Problem::Slow { .. } => lanes
+            .extend((0..scene.recording().map_or(0, |it| it.clients.len())).map(Subject::Latency)),
+        _ => {}
+    }
+    // The chart of requests shows these, and their Service has not changed.
+    if !matches!(
+        problem,
+        Problem::Losing { .. }
+            | Problem::Unanswered { .. }
+            | Problem::Slow { .. }
+            | Problem::Call { .. }
+    ) {
+        lanes.extend(
+            causes.iter().map(|key| subject_of(scene, key)).filter(|lane| {
+                !matches!(lane, Subject::Workload(_)) || causes[0].kind != Kind::Pod
+            }),
+        );
+    }
+    lanes.extend(
+        affected.iter().filter(|key| key.kind == Kind::Pod).map(|key| subject_of(scene, key)),
+    );
+    lanes
+}
+
+fn subject_of(scene: &Scene<'_>, key: &ObjectKey) -> Subject {
+    match scene.role(key) {
+        Role::Master | Role::Node => Subject::Node(key.name.clone()),
+        Role::Pod => Subject::Pod(key.clone()),
+        Role::Service => Subject::Service(key.clone()),
+        Role::Claim => Subject::Claim(key.clone()),
+        Role::Quota => Subject::Quota(key.clone()),
+        Role::Workload | Role::Other => Subject::Workload(key.clone()),
+    }
 }
 
 fn live_lane(scene: &Scene<'_>, recording: &Recording, id: LaneId) -> LiveLane {
@@ -66,10 +165,17 @@ fn live_lane(scene: &Scene<'_>, recording: &Recording, id: LaneId) -> LiveLane {
     }
 }
 
-fn period(scene: &Scene<'_>, report: &Report, recording: &Recording, ids: &[LaneId]) -> Period {
+/// `from` is when the action began that the chart is about.
+fn period(
+    scene: &Scene<'_>,
+    from: Option<SimTime>,
+    is_over: bool,
+    recording: &Recording,
+    ids: &[LaneId],
+) -> Period {
     let now = scene.now();
     let next_entry = coming_entries(scene).next().filter(|at| at.since(now) <= LOOK_AHEAD);
-    let Some(episode) = Episode::of(scene) else {
+    let Some(from) = from else {
         let from = now.saturating_sub(IDLE_LENGTH).max(recording.from);
         let to = next_entry.map_or(now, |at| at + QUIET_TIME).max(from + IDLE_LENGTH);
         return Period { from, to };
@@ -78,15 +184,16 @@ fn period(scene: &Scene<'_>, report: &Report, recording: &Recording, ids: &[Lane
     let clients = recording.clients.iter().map(|client| client.lane);
     let changes =
         ids.iter().copied().chain(clients).map(|id| scene.changed_at(&recording[id].subject));
-    let last_change = changes.fold(episode.acted_at, SimTime::max);
-    let mut end = if report.is_open { now } else { now.min(last_change + QUIET_TIME) };
+    let last_change = changes
+        .fold(scene.steps().next_back().map_or(from, |step| step.at.max(from)), SimTime::max);
+    let mut end = if is_over { now.min(last_change + QUIET_TIME) } else { now };
 
     let deadlines = ids.iter().filter_map(|id| live_lane(scene, recording, *id).grace_ends_at);
     end = deadlines
         .filter(|at| at.since(now) <= LOOK_AHEAD)
         .chain(next_entry)
         .fold(end, SimTime::max);
-    covering(episode.from, end, recording)
+    covering(from, end, recording)
 }
 
 /// A period of a round length that has both instants, and a margin before the first.
@@ -106,56 +213,15 @@ fn coming_entries(scene: &Scene<'_>) -> impl Iterator<Item = SimTime> {
     due.filter(move |at| *at > now)
 }
 
-/// The user's steps, and the entries of the timeline, including those still to come.
-fn marks(scene: &Scene<'_>, period: Period) -> Vec<Mark> {
-    let symbols = scene.context.symbols;
-    let (done, coming) = (symbols.pick("▼", "v"), symbols.pick("▽", "?"));
-
-    let mut marks = Vec::new();
-    for step in scene.steps() {
-        let label = match step.failure() {
-            Some(name) => name.to_owned(),
-            None if step.is_repair() => scene.context.text("dashboard-mark-repair"),
-            None => String::new(),
-        };
-        marks.push(Mark { at: step.at, text: format!("{done}{label}") });
-    }
-    if let Some(timeline) = scene.active.view.lab.timeline() {
-        for item in timeline.items.iter().filter(|item| !item.only_looks()) {
-            let at = timeline.started_at + item.cue.at;
-            let name = crate::lab::results::Summary::of(scene.context.locale, item).name;
-            marks.push(Mark {
-                at,
-                text: format!("{}{name}", if at <= scene.now() { done } else { coming }),
-            });
-        }
-    }
-
-    marks.retain(|mark| period.contains(mark.at));
-    marks.stable_sort_by_key(|mark| mark.at);
-    marks
-}
-
-/// The text of a mark without the arrow that it starts with.
-#[must_use]
-pub fn mark_name(mark: &Label) -> &str {
-    let mut signs = mark.text.chars();
-    signs.next();
-    signs.as_str()
-}
-
 /// The Services that select a workload.
-pub(super) fn services_of(
-    scene: &Scene<'_>,
-    workload: &ObjectKey,
-) -> impl Iterator<Item = Subject> {
+fn services_of(scene: &Scene<'_>, workload: &ObjectKey) -> impl Iterator<Item = Subject> {
     let services =
         scene.picture.services().filter(move |it| it.picked.iter().any(|id| id.0 == *workload));
     services.map(|service| Subject::Service(service.id.0.clone()))
 }
 
 /// The Pods of a workload that changed since an instant, its Services, and its other Pods.
-pub(super) fn of_workload(scene: &Scene<'_>, workload: &ObjectKey, since: SimTime) -> Vec<Subject> {
+fn of_workload(scene: &Scene<'_>, workload: &ObjectKey, since: SimTime) -> Vec<Subject> {
     let Some(recording) = scene.recording() else { return Vec::new() };
     let group = recording.find(&Subject::Workload(workload.clone()));
     let pods = recording
@@ -178,7 +244,7 @@ pub(super) fn of_workload(scene: &Scene<'_>, workload: &ObjectKey, since: SimTim
 }
 
 /// The Pods that were on a node at some time since an instant.
-pub(super) fn pods_on(scene: &Scene<'_>, node: &str, since: SimTime) -> Vec<Subject> {
+fn pods_on(scene: &Scene<'_>, node: &str, since: SimTime) -> Vec<Subject> {
     let period = scene.period_since(since);
     let is_there = |state: &State| state.pod().is_some_and(|pod| pod.node.as_deref() == Some(node));
     let lanes = scene.recording().into_iter().flat_map(Recording::lanes).map(|(_, lane)| lane);
@@ -204,31 +270,27 @@ pub(super) fn changed(scene: &Scene<'_>, since: SimTime) -> Vec<Subject> {
         lanes.filter_map(|lane| Some((lane.stretches(period).nth(1)?.period.from, &lane.subject))),
     );
     changed.retain(|(_, subject)| !matches!(subject, Subject::Client(_) | Subject::Timeline));
-    changed.stable_sort_by_key(|(at, _)| *at);
+    // Pods and machines tell more than the counts that follow from them.
+    let is_count = |subject: &Subject| matches!(subject, Subject::Workload(_) | Subject::Quota(_));
+    changed.stable_sort_by_key(|(at, subject)| (is_count(subject), *at));
     changed.into_iter().map(|(_, subject)| subject.clone()).collect()
 }
 
 pub(super) fn of_selection(scene: &Scene<'_>, since: SimTime) -> Vec<Subject> {
     let Some(key) = &scene.selected else { return Vec::new() };
-    let own = match scene.role(key) {
+    let own = subject_of(scene, key);
+    match scene.role(key) {
         Role::Master => {
-            return scene
-                .picture
-                .control_plane
-                .iter()
-                .flat_map(|it| masters::subjects(scene, it, since))
-                .collect();
+            let leaders = [
+                ComponentName::Etcd,
+                ComponentName::KubeScheduler,
+                ComponentName::KubeControllerManager,
+            ];
+            return [own].into_iter().chain(leaders.map(Subject::Leader)).collect();
         }
-        Role::Node => {
-            return [vec![Subject::Node(key.name.clone())], pods_on(scene, &key.name, since)]
-                .concat();
-        }
-        Role::Pod => Subject::Pod(key.clone()),
-        Role::Service => Subject::Service(key.clone()),
-        Role::Claim => Subject::Claim(key.clone()),
-        Role::Quota => Subject::Quota(key.clone()),
-        Role::Workload | Role::Other => Subject::Workload(key.clone()),
-    };
+        Role::Node => return [vec![own], pods_on(scene, &key.name, since)].concat(),
+        _ => {}
+    }
 
     let workload = match key.kind {
         Kind::Service => scene.service(key).and_then(|service| service.picked.first()),

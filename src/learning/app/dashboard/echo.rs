@@ -1,6 +1,6 @@
 //! The command behind the latest action, so that the user learns what to type on a real cluster.
 
-use podlab_lab::StepKind;
+use podlab_lab::{Item, StepKind};
 use podlab_scenario::failure::Script;
 
 use super::printable;
@@ -18,9 +18,9 @@ impl Echo {
     /// `None` before the first action.
     #[must_use]
     pub fn of(active: &ActiveSession) -> Option<Self> {
-        let (session, monitor) = (&active.session, &active.view.lab.monitor);
-        let step = monitor.steps().iter().rfind(|step| step.at <= session.now())?;
-        let clean = |text: &str| printable(monitor.recording(), text);
+        let (session, live) = (&active.session, &active.view.lab.live);
+        let step = live.actions().filter_map(Item::step).rfind(|step| step.at <= session.now())?;
+        let clean = |text: &str| printable(live.recording(), text);
 
         let printed = match step.kind {
             StepKind::Script { number, .. } => Script::output(session.cluster(), number),

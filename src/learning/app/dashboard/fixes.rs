@@ -1,31 +1,26 @@
-//! Tests the fixes for the latest failure in the background, and applies the best with `9`.
+//! The key `9`, which applies the best tested fix, and the variants of an experiment.
 
 use podlab_lab::variants::Variants;
-use podlab_lab::{Comparison, Conclusion, Programme, Series};
-use podlab_scenario::failure::{Plan, Protection};
+use podlab_lab::{Comparison, Conclusion, Programme};
+use podlab_scenario::failure::Protection;
 use podlab_scenario::schedule::Deed;
 use podlab_session::Session;
 use podlab_session::past::Past;
 
 use super::duration;
-use super::episode::Episode;
 use super::scene::Scene;
 use crate::background::{Task, Work};
 use crate::lab::report::Sentence;
 use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
 use crate::lab::variants::{self, Compared, Rows};
-use crate::lab::{results, words};
+use crate::lab::{fix_tests, results, words};
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
 
 #[derive(Default)]
 pub struct Fixes {
-    /// One row of the comparison, with the number of its failure.
-    series: Option<(u64, Task<Series>)>,
     /// Whether the user has pressed `9` and waits for the comparison.
     pub is_wanted: bool,
-    /// The title of the fix that was applied last.
-    pub applied: Option<String>,
     variants: VariantRuns,
 }
 
@@ -36,13 +31,6 @@ enum VariantRuns {
     NotAsked,
     Running(Task<Variants>),
     Done(Variants),
-}
-
-impl Work for Series {
-    fn advance(&mut self) -> bool {
-        Self::advance(self, SIGNALS_PER_FRAME);
-        self.is_over()
-    }
 }
 
 impl Work for Variants {
@@ -59,8 +47,6 @@ impl Work for Variants {
 /// What `9` has to do next.
 pub enum Next {
     Wait,
-    /// The comparison starts when the failure has run its course.
-    Skip,
     /// The alternative with this index.
     Apply(usize),
     /// There is no fix to apply, for this reason.
@@ -68,14 +54,6 @@ pub enum Next {
 }
 
 impl Fixes {
-    /// Whether [`Self::work`] has to be called, even while time is paused.
-    #[must_use]
-    pub fn has_work(&self, lab: &Lab) -> bool {
-        let trouble = lab.follower.trouble().filter(|trouble| trouble.is_learners);
-        let comparison = trouble.and_then(|trouble| trouble.comparison.as_ref());
-        self.is_wanted || comparison.is_some_and(|comparison| !comparison.is_complete())
-    }
-
     #[must_use]
     pub fn is_running_variants(&self) -> bool {
         matches!(self.variants, VariantRuns::Running(_))
@@ -87,33 +65,6 @@ impl Fixes {
         let Some(variants) = task.poll() else { return false };
         self.variants = VariantRuns::Done(variants);
         true
-    }
-
-    /// Starts the next task, and collects a finished one. Returns whether a result has arrived.
-    pub fn work(&mut self, lab: &mut Lab) -> bool {
-        let number = lab.follower.trouble().filter(|it| it.is_learners).map(|it| it.number);
-        let open = lab.follower.comparison_mut().and_then(|it| it.open_series().next());
-        let Some((number, open)) = number.zip(open) else {
-            self.series = None;
-            return false;
-        };
-        match &mut self.series {
-            Some((own, task)) if *own == number => {
-                let Some(done) = task.poll() else { return false };
-                (*open, self.series) = (done, None);
-                self.work(lab);
-                true
-            }
-            _ => {
-                self.series = Some((number, Task::start(open.clone())));
-                false
-            }
-        }
-    }
-
-    /// Discards the work that belongs to a history which has been undone.
-    pub fn cancel(&mut self) {
-        (self.series, self.is_wanted) = (None, false);
     }
 
     /// Starts to run the variants and suggestions, once the file's own timeline has ended.
@@ -150,20 +101,6 @@ impl Fixes {
     }
 }
 
-/// The user's latest failure, if there are fixes to test for it.
-pub(super) fn plan<'a>(scene: &Scene<'a>) -> Option<&'a Plan> {
-    let trouble = scene.active.view.lab.follower.trouble().filter(|it| it.is_learners)?;
-    trouble
-        .watch
-        .plan
-        .as_deref()
-        .filter(|it| !it.failure.protections.is_empty() && !trouble.watch.has_failed())
-}
-
-fn comparison<'a>(scene: &Scene<'a>) -> Option<&'a Comparison> {
-    scene.active.view.lab.follower.trouble()?.comparison.as_ref()
-}
-
 /// The fix that a complete comparison recommends.
 fn recommended(conclusion: Conclusion<'_>) -> Option<&Protection> {
     match conclusion {
@@ -178,77 +115,85 @@ fn recommended(conclusion: Conclusion<'_>) -> Option<&Protection> {
 }
 
 /// The index of that fix among the alternatives.
-pub(super) fn best_index(comparison: &Comparison) -> Option<usize> {
+fn best_index(comparison: &Comparison) -> Option<usize> {
     let best = recommended(comparison.conclusion()?)?;
     comparison.alternatives.iter().position(|it| it.protection == *best)
 }
 
-/// Whether `9` has a fix to apply, or may have one when the tests have finished.
-#[must_use]
-pub fn is_offered(scene: &Scene<'_>) -> bool {
-    let is_ruled_out = comparison(scene)
-        .is_some_and(|it| it.may_be_needless() || it.is_complete() && best_index(it).is_none());
-    plan(scene).is_some() && !is_ruled_out && !is_applying(scene)
+/// What `9` offers.
+pub enum Offer {
+    /// The fixes are still being tested. `9` would wait for that.
+    Testing,
+    /// With the title of the fix.
+    Fix(String),
+}
+
+impl Offer {
+    /// `None` if no fix helps.
+    #[must_use]
+    pub fn of(scene: &Scene<'_>) -> Option<Self> {
+        let lab = &scene.active.view.lab;
+        if scene.is_secret() || lab.is_repairing() || scene.active.session.is_in_the_past() {
+            return None;
+        }
+        match next(scene) {
+            Next::Wait => Some(Self::Testing)
+                .filter(|_| lab.comparison().is_none_or(|it| !it.may_be_needless())),
+            Next::Apply(index) => {
+                let plan = lab.plan()?;
+                Some(Self::Fix(
+                    plan.fill(scene.context.read(&plan.failure.protections[index].title)),
+                ))
+            }
+            Next::Refuse(_) => None,
+        }
+    }
+
+    #[must_use]
+    pub fn label(&self, scene: &Scene<'_>) -> String {
+        match self {
+            Self::Testing => scene.context.text("dashboard-fix-testing"),
+            Self::Fix(title) => scene.context.sentence("dashboard-fix-try", &[("fix", title)]),
+        }
+    }
 }
 
 #[must_use]
 pub fn next(scene: &Scene<'_>) -> Next {
     let lab = &scene.active.view.lab;
     let refuse = |id| Next::Refuse(scene.context.text(id));
-    if plan(scene).is_none() {
+    if fix_tests::plan(&lab.live).is_none() {
         return refuse(if lab.plan().is_some() {
             "dashboard-no-fixes"
         } else {
             "dashboard-fix-needs-failure"
         });
     }
+    if lab.is_skipping() || lab.fix_tests.is_incomplete(&lab.live) {
+        return Next::Wait;
+    }
 
-    match comparison(scene) {
-        _ if lab.is_skipping() => Next::Wait,
-        None => Next::Skip,
-        Some(comparison) => match (comparison.conclusion(), best_index(comparison)) {
-            (None, _) => Next::Wait,
-            (_, Some(index)) => Next::Apply(index),
-            (Some(Conclusion::Harmless), _) => refuse("dashboard-fix-needless"),
-            _ => refuse("dashboard-no-fix-helps"),
-        },
+    let Some(comparison) = lab.comparison() else { return refuse("dashboard-fixes-untested") };
+    let is_cure = |index: usize| comparison.alternatives[index].protection.after.is_some();
+    match (comparison.conclusion(), best_index(comparison)) {
+        (_, Some(index)) if is_cure(index) && lab.undoable().is_none() => {
+            refuse("dashboard-fix-repaired")
+        }
+        (_, Some(index)) => Next::Apply(index),
+        (Some(Conclusion::Harmless), _) => refuse("dashboard-fix-needless"),
+        _ => refuse("dashboard-no-fix-helps"),
     }
 }
 
-/// The title of the alternative with this index.
-pub fn title(scene: &Scene<'_>, index: usize) -> Option<String> {
-    let fix = &comparison(scene)?.alternatives.get(index)?.protection;
-    Some(plan(scene)?.fill(scene.context.locale.read(&fix.title)))
-}
-
-pub(super) fn is_applying(scene: &Scene<'_>) -> bool {
-    scene.active.view.lab.is_repairing()
-}
-
-pub(super) fn refusal<'a>(scene: &Scene<'a>) -> Option<&'a str> {
-    scene.active.view.lab.refusal()
-}
-
-/// The line below the chart: what the timeline does next, or the best tested fix.
+/// The line above the chart: what podlab is busy with, or what the timeline does next.
 #[must_use]
 pub fn hint(scene: &Scene<'_>) -> Option<(String, Meaning)> {
     let context = &scene.context;
     if scene.active.view.dashboard.fixes.is_wanted {
         return Some((context.text("dashboard-testing-fixes"), Meaning::Busy));
     }
-
-    let by_user = Episode::of(scene).and_then(|episode| episode.step());
-    let tested = plan(scene).zip(comparison(scene).and_then(Comparison::conclusion));
-    if let Some((plan, conclusion)) =
-        tested.filter(|_| by_user.is_some_and(|it| it.failure().is_some()))
-        && let Some(fix) = recommended(conclusion)
-    {
-        let id = match conclusion {
-            Conclusion::Prevents(_) | Conclusion::Shields(_) => "dashboard-prevent-it",
-            _ => "dashboard-best-fix",
-        };
-        let title = plan.fill(context.locale.read(&fix.title));
-        return Some((context.sentence(id, &[("fix", &title)]), Meaning::Accent));
+    if scene.active.view.lab.is_repairing() {
+        return Some((context.text("lab-repeating"), Meaning::Busy));
     }
 
     let timeline = scene.active.view.lab.programme().filter(|it| !it.items.is_empty())?;

@@ -27,6 +27,7 @@ pub fn action(screen: ScreenName, key: &KeyEvent) -> Option<Action> {
 /// The meaning of a printable key other than a letter.
 #[must_use]
 pub fn of_sign(screen: ScreenName, sign: char) -> Option<Action> {
+    let sign = as_on_english_keyboard(sign);
     let command = match sign {
         ' ' => return Some(Action::TogglePause),
         // The fixes have numbers there.
@@ -44,6 +45,26 @@ pub fn of_sign(screen: ScreenName, sign: char) -> Option<Action> {
         _ => return None,
     };
     Some(Action::Dashboard(command))
+}
+
+/// A Chinese input method sends full-width signs, and a French keyboard needs shift for its digits.
+fn as_on_english_keyboard(sign: char) -> char {
+    match sign {
+        '\u{3000}' => ' ',
+        '、' => '/',
+        '《' => '<',
+        '》' => '>',
+        '！'..='～' => {
+            char::from_u32(u32::from(sign) - u32::from('！') + u32::from('!')).unwrap_or(sign)
+        }
+        '&' => '1',
+        'é' => '2',
+        '"' => '3',
+        '\'' => '4',
+        'ç' => '9',
+        'à' => '0',
+        _ => sign,
+    }
 }
 
 fn key(name: &str, hint: &'static str, action: Action) -> Key {
@@ -66,8 +87,7 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let session = context.session();
     let is_past = session.is_some_and(|session| session.is_in_the_past());
     let is_paused = session.is_some_and(|session| session.pace().is_paused());
-    let trouble = context.active.and_then(|active| active.view.lab.follower.trouble());
-    let has_failure = trouble.is_some_and(|trouble| trouble.is_learners);
+    let has_failure = context.active.is_some_and(|active| active.view.lab.plan().is_some());
     let back = Key::new("esc", "dashboard-key-cluster", Some(Target::Key(Action::Back)));
 
     let mut keys = match screen {

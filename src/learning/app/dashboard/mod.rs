@@ -2,47 +2,43 @@
 //! the sandboxes and the experiments. The terminal, the web app and the plain mode only draw it.
 //!
 //! ```text
-//! picture ─► scene ─► actions, repair ─► LabCommand ─► a script in the journal
-//!              │                                              │
-//!              └────► problems ─┬─► report ─► chart           ▼
-//!   the monitor ────► episode ──┘                     the monitor's steps and recording
+//!                      ┌─► picture ─► problems ─► status ("Now") ──┐
+//! cluster ─► scene ────┤                                           ├─► chart
+//!    ▲                 └─► the lab's LiveRun ───► history ─────────┘
+//!    └── a script in the journal ◄── LabCommand ◄── actions, repair, fixes
 //! ```
 //!
 //! | module | its job |
 //! |---|---|
 //! | [`scene`] | the picture of the cluster, with the selected object and the countdowns |
+//! | [`status`] | what is wrong now, from the cluster alone |
+//! | [`history`] | what was done, and what each action was measured to cause |
+//! | [`chart`] [`timeline`] | the lanes of a problem or an action; the events of the whole session |
 //! | [`actions`] `scaling` [`repair`] | what the keys `1` to `4`, `+`, `-` and `0` do to the selection |
+//! | [`fixes`] [`prevent`] | the fix that `9` tries; all tested fixes side by side |
 //! | [`keys`] | which key stands for which [`Command`], and the keys that the footer and the help offer |
 //! | [`panel`] [`echo`] | the name, the key facts and the log of the selection; the command behind an action |
-//! | `episode` `problems` | what the user did last, and what is wrong now |
-//! | `headline` `masters` `outcome` | a problem, the control plane and a finished episode in words |
-//! | [`report`] [`chart`] | the headline that is shown, and its lanes over time |
-//! | [`fixes`] [`prevent`] | tests fixes in the background, and compares them |
 //! | [`objects`] | the objects that can be selected, by name |
-//! | [`palette`] | everything that can be searched with `/` |
-//! | [`timeline`] | the events of the whole session |
+//! | [`menu`] | the views and the commands that `/` lists below the failures |
 
 pub mod actions;
+mod cache;
 pub mod chart;
 pub mod echo;
-mod episode;
 pub mod fixes;
-mod headline;
+pub mod history;
 pub mod keys;
-mod masters;
+pub mod menu;
 pub mod objects;
-mod outcome;
-pub mod palette;
 pub mod panel;
 pub mod prevent;
-mod problems;
 pub mod repair;
-pub mod report;
 mod scaling;
 pub mod scene;
+pub mod status;
 pub mod timeline;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_model::ObjectKey;
 
 use crate::state::active_session::ActiveSession;
@@ -57,16 +53,15 @@ pub enum Command {
     Scale {
         is_up: bool,
     },
-    /// A failure by its name: on the selected object if it `is_aimed`, or else on the likeliest.
-    Inject {
-        failure: String,
-        is_aimed: bool,
-    },
+    /// A failure by its name, on its likeliest target.
+    Inject(String),
     Repair,
     /// Apply a tested fix, and inject the same failure again.
     Fix,
     Inspect,
     Search,
+    /// Look at the cluster as it was when the history row with this index began.
+    ShowRow(usize),
     PreviousEvent,
     NextEvent,
     Save,
@@ -80,7 +75,8 @@ pub struct Dashboard {
     /// `None` until the user selects something or acts.
     pub selection: Option<Selection>,
     pub fixes: fixes::Fixes,
-    reports: report::Cache,
+    status: cache::Cache<Option<String>, status::Status>,
+    actions: cache::Cache<ObjectKey, Vec<actions::NumberedAction>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,8 +84,7 @@ pub struct Selection {
     key: ObjectKey,
     /// The workload of a Pod. The selection moves to its newest Pod when this one is gone.
     owner: Option<ObjectKey>,
-    /// How many steps the user had taken when selecting it.
-    steps: usize,
+    selected_at: SimTime,
 }
 
 /// Scripted keys were written for the lesson layout, and keep it.

@@ -14,7 +14,7 @@ pub fn all(scene: &Scene<'_>) -> Vec<ObjectKey> {
         keys.extend(workload.pods.iter().map(|pod| pod.id.0.clone()));
     }
     keys.extend(picture.services().map(|service| service.id.0.clone()));
-    keys.extend(scene.claims().map(|claim| claim.id.0.clone()));
+    keys.extend(picture.claims().map(|claim| claim.id.0.clone()));
     keys.extend(scene.quotas().map(|quota| quota.id.0.clone()));
     let masters = picture.control_plane.iter().flat_map(|plane| &plane.machines);
     keys.extend(masters.map(|machine| node_key(&machine.name)));

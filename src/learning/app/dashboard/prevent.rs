@@ -1,15 +1,18 @@
 //! The Prevent tab: the same failure with each fix, the user's earlier runs, and the variants in
 //! the file of an experiment.
 
-use podlab_lab::Comparison;
+use podlab_lab::{Comparison, Programme};
+use podlab_scenario::failure::{Change, Plan};
 
-use super::fixes;
 use super::scene::Scene;
+use crate::context::Context;
+use crate::lab::chart::Chart;
+use crate::lab::dial::{Dial, Reading};
 use crate::lab::pane::LabBlock;
-use crate::lab::programme::may_be_luck;
 use crate::lab::report::Sentence;
 use crate::lab::table::Table;
-use crate::lab::{account, closing, results, variants, words};
+use crate::lab::{closing, draft, fix_tests, results, runs, variants, words};
+use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 
 #[derive(Default)]
@@ -22,20 +25,6 @@ pub struct Prevent {
     pub notes: Vec<Sentence>,
     /// The YAML that the last note refers to.
     pub listing: Vec<String>,
-}
-
-/// The comparison of the user's latest failure, once it has started.
-#[must_use]
-pub fn comparison<'a>(scene: &Scene<'a>) -> Option<&'a Comparison> {
-    fixes::plan(scene)?;
-    scene.active.view.lab.follower.trouble()?.comparison.as_ref()
-}
-
-/// The fix that `9` applies: the one that the user has chosen, or else the best.
-#[must_use]
-pub fn chosen(scene: &Scene<'_>) -> Option<usize> {
-    let own = scene.active.view.lab.protection.as_ref().map(|dial| dial.index);
-    own.or_else(|| fixes::best_index(comparison(scene)?))
 }
 
 impl Prevent {
@@ -55,6 +44,16 @@ impl Prevent {
         prevent
     }
 
+    /// The result of a whole timeline.
+    pub(crate) fn conclusion(scene: &Scene<'_>, played: &Programme) -> Vec<Sentence> {
+        let mut sentences = results::headline(scene.context.locale, played);
+        if may_be_luck(scene.active, played) {
+            sentences
+                .push(Sentence::new(scene.context.text("experiment-is-one-run"), Meaning::Muted));
+        }
+        sentences
+    }
+
     fn add_experiment(&mut self, scene: &Scene<'_>) {
         let (locale, view) = (scene.context.locale, &scene.active.view);
         let Some(played) = view.lab.programme().filter(|it| !it.items.is_empty()) else { return };
@@ -63,10 +62,7 @@ impl Prevent {
             return self.notes.push(note("dashboard-prevent-after-timeline"));
         }
 
-        self.notes.extend(results::headline(locale, played));
-        if may_be_luck(scene.active, played) {
-            self.notes.push(note("experiment-is-one-run"));
-        }
+        self.notes.extend(Self::conclusion(scene, played));
         self.notes.extend(results::ending(locale, played));
 
         for item in
@@ -90,20 +86,103 @@ impl Prevent {
     }
 }
 
-fn of_failure(scene: &Scene<'_>) -> Vec<LabBlock> {
-    let (context, lab) = (&scene.context, &scene.active.view.lab);
-    let Some(plan) = lab.plan().filter(|_| lab.follower.trouble().is_some_and(|it| it.is_learners))
-    else {
-        return Vec::new();
-    };
+/// Whether an edited experiment has lost nothing in the one run that the app plays of it.
+pub(crate) fn may_be_luck(active: &ActiveSession, programme: &Programme) -> bool {
+    let requests = programme.recording().requests_in(programme.recording().period());
+    requests.sent > 0 && requests.lost == 0 && draft::written(&active.session).is_some()
+}
 
-    let mut blocks = account::runs(context, lab);
-    match comparison(scene) {
-        Some(comparison) => blocks.extend(account::chart(context, scene.active, plan, comparison)),
-        None if fixes::plan(scene).is_some() => {
-            blocks.push(LabBlock::say(context.text("dashboard-prevent-waiting"), Meaning::Muted));
+/// The user's runs of the latest failure side by side, and then its tested fixes.
+pub(crate) fn of_failure(scene: &Scene<'_>) -> Vec<LabBlock> {
+    let (context, lab) = (&scene.context, &scene.active.view.lab);
+    let Some(plan) = lab.plan() else { return Vec::new() };
+
+    let mut blocks = Vec::new();
+    if let Some(Chart { heading, measure, bars, conclusion, .. }) =
+        runs::chart(context.locale, lab.live.runs(), plan)
+    {
+        blocks.push(LabBlock::ChartHeading { title: heading, measure });
+        blocks.extend(bars.into_iter().map(|bar| LabBlock::Bar {
+            index: None,
+            bar,
+            is_chosen: false,
+        }));
+        blocks.extend(conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] }));
+    }
+    blocks.extend(
+        runs::edits(context.locale, &lab.live, scene.cluster)
+            .map(|text| LabBlock::say(text, Meaning::Accent)),
+    );
+
+    let say = |id| LabBlock::say(context.text(id), Meaning::Muted);
+    match lab.comparison() {
+        Some(comparison) => blocks.extend(chart(context, scene.active, plan, comparison)),
+        None if lab.fix_tests.is_incomplete(&lab.live) => {
+            blocks.push(say("dashboard-testing-fixes"));
+            let titles =
+                plan.failure.protections.iter().map(|fix| plan.fill(context.read(&fix.title)));
+            blocks.extend(
+                (1..)
+                    .zip(titles)
+                    .map(|(number, title)| LabBlock::Remark { text: format!("{number}) {title}") }),
+            );
         }
-        None => blocks.push(LabBlock::say(context.text("dashboard-no-fixes"), Meaning::Muted)),
+        None if fix_tests::plan(&lab.live).is_some() => {
+            blocks.push(say("dashboard-fixes-untested"))
+        }
+        None => blocks.push(say("dashboard-no-fixes")),
     }
     blocks
+}
+
+fn chart(
+    context: &Context<'_>,
+    active: &ActiveSession,
+    plan: &Plan,
+    comparison: &Comparison,
+) -> Vec<LabBlock> {
+    let Chart { heading, measure, bars, conclusion, is_needless } =
+        Chart::new(context.locale, plan, comparison);
+    let conclusion = conclusion.map(|it| LabBlock::Paragraph { sentences: vec![it] });
+    if is_needless {
+        return Vec::from_iter(conclusion);
+    }
+
+    let mut blocks = vec![LabBlock::ChartHeading { title: heading, measure }];
+    for (place, bar) in bars.into_iter().enumerate() {
+        let index = place.checked_sub(1);
+        let chosen = active.view.lab.protection.as_ref().filter(|it| index == Some(it.index));
+        blocks.push(LabBlock::Bar { index, bar, is_chosen: chosen.is_some() });
+        blocks.extend(chosen.into_iter().flat_map(|dial| changes(context, plan, dial)));
+    }
+    blocks.extend(conclusion);
+    blocks
+}
+
+fn changes(context: &Context<'_>, plan: &Plan, dial: &Dial) -> Vec<LabBlock> {
+    let protection = &dial.protection;
+    let changes = protection.run.iter().map(|change| match change {
+        Change::Edit(edit) => LabBlock::Manifest { text: plan.manifest(edit) },
+        Change::Command(_) => LabBlock::commands(&plan.commands(std::slice::from_ref(change))),
+    });
+    let masters = dial.reading().filter(|_| protection.masters.is_some()).into_iter().flat_map(
+        |Reading { name, value }| {
+            let id =
+                if can_change_masters(context) { "lab-new-cluster" } else { "lab-only-compared" };
+            [
+                LabBlock::Manifest { text: format!("{name}: {value}") },
+                LabBlock::say(context.text(id), Meaning::Muted),
+            ]
+        },
+    );
+    let explanation = (!protection.say.is_empty())
+        .then(|| LabBlock::say(context.read(&protection.say).to_owned(), Meaning::Text));
+    let turned = dial.is_turned.then(|| LabBlock::Remark { text: context.text("lab-own-value") });
+    explanation.into_iter().chain(changes).chain(masters).chain(turned).collect()
+}
+
+/// That takes a new cluster, which would end a lesson, and which a class does not allow.
+#[must_use]
+pub fn can_change_masters(context: &Context<'_>) -> bool {
+    context.class.is_none() && context.session().is_some_and(|it| it.lesson().is_sandbox())
 }

@@ -1,49 +1,102 @@
-//! The key `0`: repairs the latest failure, or else the problem in the headline.
+//! The key `0`: repairs the selection's latest failure, or else the latest that is in effect. Without
+//! one, it takes back what the user's own commands or a timeline have broken.
 
 use std::sync::Arc;
 
-use podlab_lab::recording::Subject;
+use podlab_cluster::ComponentName;
+use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::lane::NodeState;
 use podlab_picture::workload::{Denial, Progress, Workload};
 use podlab_scenario::failure::{Plan, Purpose, Script};
 
 use super::actions::kubectl;
-use super::episode::Episode;
-use super::problems::{self, ProblemKind};
 use super::scaling::scale_command;
-use super::scene::{Scene, node_key};
+use super::scene::Scene;
+use super::status::{Severity, Status, StatusRow};
 use crate::lab::state::LabCommand;
+use crate::lab::words;
 use crate::locale::LocaleExt;
 
-/// The failures whose repair only powers a machine on.
-const POWER_FAILURES: [&str; 2] = ["master-down", "node-down"];
+/// A command has shown its effect in the status after this long.
+const REACTION_TIME: SimDuration = SimDuration::from_secs(2);
 
 pub struct Repair {
-    /// What it will do, such as `power on both masters`.
+    /// What it will do, such as `power on master-2`.
     pub label: String,
-    pub script: Script,
+    work: Work,
 }
 
-/// `None` if there is nothing that podlab can repair.
+enum Work {
+    Failure(Arc<Plan>),
+    Commands(Script),
+}
+
+impl Repair {
+    #[must_use]
+    pub fn into_command(self) -> LabCommand {
+        match self.work {
+            Work::Failure(plan) => LabCommand::Repair(plan),
+            Work::Commands(script) => LabCommand::Run(script),
+        }
+    }
+
+    /// Whether both would do the same.
+    #[must_use]
+    pub fn is_same(&self, other: &Self) -> bool {
+        match (&self.work, &other.work) {
+            (Work::Failure(own), Work::Failure(other)) => Arc::ptr_eq(own, other),
+            (Work::Commands(own), Work::Commands(other)) => own == other,
+            _ => false,
+        }
+    }
+}
+
+/// `None` unless it would change something.
 #[must_use]
 pub fn of(scene: &Scene<'_>) -> Option<Repair> {
-    of_failure(scene).or_else(|| {
-        problems::all(scene).iter().find_map(|problem| of_problem(scene, &problem.kind))
-    })
+    let plans = repairable(scene);
+    let owner = scene
+        .selected
+        .as_ref()
+        .and_then(|key| scene.workload(key))
+        .map(|workload| workload.id.0.clone());
+    let picked = scene
+        .selected
+        .as_ref()
+        .and_then(|key| scene.service(key))
+        .into_iter()
+        .flat_map(|it| &it.picked);
+    let related = Vec::from_iter(owner.into_iter().chain(picked.map(|id| id.0.clone())));
+
+    let own = plans.iter().rfind(|plan| plan.target.is_some() && plan.target == scene.selected);
+    let plan = own.or_else(|| plans.iter().rfind(|plan| is_about(plan, &related))).or(plans.last());
+    if let Some(plan) = plan {
+        return Some(of_failure(scene, plan));
+    }
+
+    let status = Status::of(scene);
+    let rows =
+        status.highlighted(scene).map(|index| &status.rows[index]).into_iter().chain(&status.rows);
+    rows.into_iter().find_map(|row| of_problem(scene, row))
+}
+
+/// The repair that a row of the status shows.
+#[must_use]
+pub fn of_row(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
+    let plans = repairable(scene);
+    let plan = plans
+        .iter()
+        .rfind(|plan| is_about(plan, &row.causes))
+        .filter(|_| row.severity != Severity::Progress);
+    plan.map(|plan| of_failure(scene, plan))
+        .or_else(|| of_problem(scene, row).filter(|_| plans.is_empty()))
 }
 
 /// Why `0` does nothing.
 #[must_use]
 pub fn refusal(scene: &Scene<'_>) -> String {
-    let ends_by_itself = |problem: &ProblemKind<'_>| match problem {
-        // A lease expires, and then another master takes over.
-        ProblemKind::ControlPlane(plane) => {
-            plane.machines.iter().any(|machine| scene.timer(&node_key(&machine.name)).is_some())
-        }
-        _ => problem.is_transient(),
-    };
-    let has_problem = !problems::all(scene).iter().all(|problem| ends_by_itself(&problem.kind));
+    let has_problem = Status::of(scene).problem_count() > 0;
     scene.context.text(if has_problem {
         "dashboard-no-repair"
     } else {
@@ -52,76 +105,99 @@ pub fn refusal(scene: &Scene<'_>) -> String {
 }
 
 pub(super) fn power_on(scene: &Scene<'_>, machine: &ObjectKey) -> LabCommand {
-    let is_its = |plan: &&Arc<Plan>| is_power_off(plan) && plan.target.as_ref() == Some(machine);
-    match scene.active.view.lab.follower.repairs().broken().iter().find(is_its) {
+    let lines = vec![format!("fault NodeUp {}", machine.name)];
+    match scene
+        .active
+        .view
+        .lab
+        .live
+        .broken()
+        .find(|plan| plan.commands(&plan.failure.undo) == lines)
+    {
         Some(plan) => LabCommand::Repair(Arc::clone(plan)),
-        None => LabCommand::Run(restore(vec![format!("fault NodeUp {}", machine.name)])),
+        None => LabCommand::Run(Script::new(Purpose::Restore, lines)),
     }
 }
 
-fn is_power_off(plan: &Plan) -> bool {
-    POWER_FAILURES.contains(&plan.failure.name.as_str())
+fn may_repair(scene: &Scene<'_>) -> bool {
+    !scene.is_secret()
+        && !scene.active.session.is_in_the_past()
+        && !scene.active.view.lab.is_repairing()
 }
 
-/// A failure of the selected object comes before a later one of another object.
-fn of_failure(scene: &Scene<'_>) -> Option<Repair> {
-    let follower = &scene.active.view.lab.follower;
-    // The user may have powered the machine on with a command.
-    let is_due = |plan: &&Arc<Plan>| {
-        !is_power_off(plan) || plan.target.as_ref().is_some_and(|it| !scene.cluster.is_on(&it.name))
-    };
-    let broken = follower.repairs().broken().iter().filter(is_due);
+fn repairable<'a>(scene: &Scene<'a>) -> Vec<&'a Arc<Plan>> {
+    if may_repair(scene) { scene.active.view.lab.live.repairable() } else { Vec::new() }
+}
 
-    let workload = scene.selected.as_ref().and_then(|key| scene.workload(key));
-    let is_selected = |plan: &&Arc<Plan>| {
-        plan.target == scene.selected
-            || workload.is_some_and(|it| plan.target.as_ref() == Some(&it.id.0))
+fn is_about(plan: &Plan, objects: &[ObjectKey]) -> bool {
+    let hits_node = |key: &ObjectKey| {
+        key.kind == Kind::Node
+            && plan
+                .commands(&plan.failure.undo)
+                .iter()
+                .any(|line| line.split([' ', ';']).any(|word| *word == *key.name))
     };
-    let plan = broken.clone().rfind(is_selected).or_else(|| broken.clone().next_back())?;
+    objects.iter().any(|key| plan.target.as_ref() == Some(key) || hits_node(key))
+}
 
-    let name = &plan.failure.name;
-    let count = broken.filter(|other| other.failure.name == *name).count();
-    let id = format!("dashboard-repair-{name}");
-    let id = if scene.context.locale.has(&id) { &id } else { "dashboard-repair" };
-    let target = plan.target.as_ref().map_or("", |key| &key.name);
+fn of_failure(scene: &Scene<'_>, plan: &Arc<Plan>) -> Repair {
+    let locale = scene.context.locale;
+    let id = format!("dashboard-repair-{}", plan.failure.name);
     let values = [
-        ("count", count.into()),
-        ("name", target.into()),
+        ("count", 1.into()),
+        ("name", plan.target.as_ref().map_or("", |key| &key.name).into()),
         ("replicas", plan.site.replicas().unwrap_or(1).into()),
+        ("title", words::title(locale, &plan.failure).into()),
     ];
-
-    let script = follower.to_repair_all(name, scene.cluster);
-    Some(Repair { label: scene.context.locale.with(id, &values), script })
+    let label = locale.with(if locale.has(&id) { &id } else { "dashboard-repair-named" }, &values);
+    Repair { label, work: Work::Failure(Arc::clone(plan)) }
 }
 
-fn of_problem(scene: &Scene<'_>, problem: &ProblemKind<'_>) -> Option<Repair> {
-    match problem {
-        ProblemKind::ControlPlane(plane) => {
-            let names = Vec::from_iter(plane.machines.iter().map(|machine| &*machine.name));
-            of_machines(scene, &names, "dashboard-repair-master-down")
-        }
-        ProblemKind::Node(lane) => {
-            let name = &*lane.node.name;
-            of_machines(scene, &[name], "dashboard-repair-node-down").or_else(|| {
-                let line = format!("kubectl uncordon {name}");
-                let is_cordoned = lane.state == NodeState::Cordoned;
-                is_cordoned.then(|| labelled(scene, "dashboard-repair-drain", name, vec![line]))
-            })
-        }
-        ProblemKind::Rejected(workload, Denial::Quota) if workload.sets.len() < 2 => {
-            scale_back(scene, workload)
-        }
-        ProblemKind::Rejected(workload, _)
-        | ProblemKind::Unschedulable(workload, _)
-        | ProblemKind::Failing(workload, _) => {
-            let key = &workload.id.0;
-            let is_rolling_out = key.kind == Kind::Deployment && workload.sets.len() > 1;
-            let line = format!("{} rollout undo {key}", kubectl(key));
-            is_rolling_out
-                .then(|| labelled(scene, "dashboard-repair-rollout", &key.name, vec![line]))
-        }
-        _ => None,
+fn of_problem(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
+    // Until a repair has taken effect, the problem would offer another one.
+    let live = &scene.active.view.lab.live;
+    let is_recent = |at| scene.now().since(at) < REACTION_TIME;
+    if !may_repair(scene)
+        || row.severity == Severity::Progress
+        || live.last_repair().is_some_and(|item| {
+            item.closed_at().is_none_or(is_recent) && is_recent(live.time_of(item))
+        })
+    {
+        return None;
     }
+
+    let machines = Vec::from_iter(
+        row.causes.iter().filter(|key| key.kind == Kind::Node).map(|key| &*key.name),
+    );
+    let has_master = row.causes.iter().any(|key| scene.master(key).is_some());
+    let power_id =
+        if has_master { "dashboard-repair-master-down" } else { "dashboard-repair-node-down" };
+    if let Some(repair) = of_machines(scene, &machines, power_id) {
+        return Some(repair);
+    }
+
+    let key =
+        row.causes.first().filter(|_| scene.is_writable() && live.broken().next().is_none())?;
+    if scene.lane(key).is_some_and(|lane| lane.state == NodeState::Cordoned) {
+        return Some(labelled(
+            scene,
+            "dashboard-repair-drain",
+            &key.name,
+            vec![format!("kubectl uncordon {}", key.name)],
+        ));
+    }
+    let workload = scene.workload(key).filter(|_| key.kind != Kind::PersistentVolumeClaim)?;
+    let key = &workload.id.0;
+    if workload.sets.len() < 2 {
+        return scale_back(scene, workload).filter(|_| workload.denial == Some(Denial::Quota));
+    }
+
+    // A rollback helps only if the newest Pods are the broken ones.
+    let is_release_broken =
+        workload.pods.iter().all(|pod| pod.set != Some(0) || !pod.mark.is_well());
+    let line = format!("{} rollout undo {key}", kubectl(key));
+    (key.kind == Kind::Deployment && is_release_broken)
+        .then(|| labelled(scene, "dashboard-repair-rollout", &key.name, vec![line]))
 }
 
 fn of_machines(scene: &Scene<'_>, names: &[&str], power_id: &str) -> Option<Repair> {
@@ -132,7 +208,7 @@ fn of_machines(scene: &Scene<'_>, names: &[&str], power_id: &str) -> Option<Repa
         let values = [("count", off.len().into()), ("name", (**first).into())];
         return Some(Repair {
             label: scene.context.locale.with(power_id, &values),
-            script: restore(lines),
+            work: restore(lines),
         });
     }
 
@@ -141,41 +217,38 @@ fn of_machines(scene: &Scene<'_>, names: &[&str], power_id: &str) -> Option<Repa
             scene,
             "dashboard-repair-network",
             name,
-            vec!["fault Heal".to_owned()],
+            vec![format!("fault Reconnect {name}")],
         ));
     }
 
     let mut components = cluster.components().into_iter();
-    let stopped = components.find(|it| !it.is_up && names.contains(&&*it.node))?;
+    // The other components exit by themselves while etcd has no quorum, and come back with it.
+    let is_stopped =
+        |component| component == ComponentName::Etcd || cluster.etcd_summary().has_quorum();
+    let stopped = components
+        .find(|it| !it.is_up && names.contains(&&*it.node) && is_stopped(it.component))?;
     let component = stopped.component.as_str();
     let line = format!("fault StartComponent {component} {}", stopped.node);
     Some(labelled(scene, "dashboard-repair-component", component, vec![line]))
 }
 
-/// Goes back to the replicas before the user scaled, or else to as many as the quota allows.
+/// Goes down to as many replicas as the quota allows.
 fn scale_back(scene: &Scene<'_>, workload: &Workload) -> Option<Repair> {
     let Progress::Ready { wanted, .. } = workload.progress else { return None };
-    let key = &workload.id.0;
-    let admitted = wanted.saturating_sub(workload.missing);
-
-    let lane = scene.lane_of(&Subject::Workload(key.clone()));
-    let earlier = scene.recording().zip(lane).zip(Episode::of(scene));
-    let earlier =
-        earlier.and_then(|((all, id), episode)| all[id].state_before(episode.from).replicas());
-    let replicas = earlier.map_or(admitted, |earlier| earlier.wanted.min(admitted));
+    let replicas = wanted.saturating_sub(workload.missing);
     if replicas == 0 || replicas == wanted {
         return None;
     }
 
     let label =
         scene.context.locale.with("dashboard-repair-quota-full", &[("replicas", replicas.into())]);
-    Some(Repair { label, script: restore(vec![scale_command(key, replicas.into())]) })
+    Some(Repair { label, work: restore(vec![scale_command(&workload.id, replicas.into())]) })
 }
 
 fn labelled(scene: &Scene<'_>, id: &str, name: &str, lines: Vec<String>) -> Repair {
-    Repair { label: scene.context.locale.sentence(id, &[("name", name)]), script: restore(lines) }
+    Repair { label: scene.context.locale.sentence(id, &[("name", name)]), work: restore(lines) }
 }
 
-fn restore(lines: Vec<String>) -> Script {
-    Script::new(Purpose::Restore, lines)
+fn restore(lines: Vec<String>) -> Work {
+    Work::Commands(Script::new(Purpose::Restore, lines))
 }

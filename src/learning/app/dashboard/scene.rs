@@ -2,9 +2,9 @@
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::Step;
 use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
 use podlab_lab::timers::{self, Timer, TimerKind};
+use podlab_lab::{Item, Step, is_small};
 use podlab_model::{Kind, ObjectKey, Pod};
 use podlab_picture::claim::Claim;
 use podlab_picture::control_plane::{Duty, Machine};
@@ -18,6 +18,7 @@ use podlab_scenario::failure::workload_of;
 
 use super::{Selection, duration};
 use crate::context::Context;
+use crate::guidance::secrets;
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
 use crate::picture::phrase::Phrase;
@@ -57,6 +58,12 @@ impl<'a> Scene<'a> {
         let named = selection.into_iter().flat_map(|it| [&it.key].into_iter().chain(&it.owner));
         let kept = named.filter(|key| key.kind != Kind::Node).cloned().collect();
         let mut options = Options { kept, ..Options::default() };
+        options.show.calls = is_small(active.session.cluster());
+        if !active.session.lesson().is_sandbox() {
+            let Options { veil, symptoms_only, .. } = scene::options(context, &active.session);
+            (options.veil, options.symptoms_only) =
+                (veil, symptoms_only || secrets::hides_results(&active.session));
+        }
         let picture = scene::picture(context, &active.session, &mut options, None);
 
         let cluster = active.session.cluster();
@@ -70,8 +77,11 @@ impl<'a> Scene<'a> {
     pub fn selection_of(&self, key: &ObjectKey) -> Selection {
         let object = self.cluster.object(key);
         let owner = object.as_ref().and_then(|it| it.get::<Pod>()).map(|pod| workload_of(pod));
-        let steps = self.active.view.lab.monitor.steps().len();
-        Selection { key: key.clone(), owner: owner.filter(|owner| owner != key), steps }
+        Selection {
+            key: key.clone(),
+            owner: owner.filter(|owner| owner != key),
+            selected_at: self.active.session.present(),
+        }
     }
 
     fn follow(&self, selection: &Selection) -> Option<ObjectKey> {
@@ -96,7 +106,7 @@ impl<'a> Scene<'a> {
     /// A running Pod cannot become Pending, so an action on it leaves a new Pod without a node.
     /// That is the Pod which the user wants to inspect.
     fn new_pending_pod(&self, selection: &Selection) -> Option<&PodCard> {
-        let step = self.steps().get(selection.steps..)?.last()?;
+        let step = self.steps().next_back().filter(|step| step.at >= selection.selected_at)?;
         let workload = self.workload(selection.owner.as_ref()?)?;
         let is_refused = |pod: &&PodCard| pod.node.is_none() && !pod.refusals.is_empty();
         // The API's timestamps are whole seconds.
@@ -120,6 +130,17 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub fn look(&self) -> Look<'a> {
         scene::look(&self.context, &self.active.session)
+    }
+
+    /// Whether only symptoms may be shown: in an exam, an incident, a puzzle or an open question.
+    #[must_use]
+    pub fn is_secret(&self) -> bool {
+        secrets::hides_results(&self.active.session)
+    }
+
+    /// Text from the cluster as one line, without the values of Secrets.
+    pub(super) fn printable(&self, text: &str) -> String {
+        super::printable(self.recording(), text)
     }
 
     #[must_use]
@@ -156,13 +177,26 @@ impl<'a> Scene<'a> {
         self.picture.services().find(|service| service.id.0 == *key)
     }
 
-    pub(super) fn claims(&self) -> impl Iterator<Item = &Claim> {
-        let spare = self.picture.bands.iter().flat_map(|band| &band.spare_claims);
-        self.picture.workloads().flat_map(|workload| &workload.claims).chain(spare)
+    pub(super) fn claim(&self, key: &ObjectKey) -> Option<&Claim> {
+        self.picture.claims().find(|claim| claim.id.0 == *key)
     }
 
-    pub(super) fn claim(&self, key: &ObjectKey) -> Option<&Claim> {
-        self.claims().find(|claim| claim.id.0 == *key)
+    /// The Service that a client calls, directly or through an Ingress or a route.
+    pub(super) fn service_of_client(&self, name: &str) -> Option<&Service> {
+        let direct = self
+            .picture
+            .services()
+            .find(|service| service.clients.iter().any(|client| *client.name == *name));
+        direct.or_else(|| {
+            self.service(
+                self.recording()?
+                    .clients
+                    .iter()
+                    .find(|client| *client.name == *name)?
+                    .service
+                    .as_ref()?,
+            )
+        })
     }
 
     pub(super) fn quotas(&self) -> impl Iterator<Item = &Quota> {
@@ -200,13 +234,19 @@ impl<'a> Scene<'a> {
 
     /// The user's steps up to the viewed instant.
     #[must_use]
-    pub fn steps(&self) -> &'a [Step] {
-        let steps = self.active.view.lab.monitor.steps();
-        &steps[..steps.partition_point(|step| step.at <= self.now())]
+    pub fn steps(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
+        let now = self.now();
+        self.active
+            .view
+            .lab
+            .live
+            .actions()
+            .filter_map(Item::step)
+            .filter(move |step| step.at <= now)
     }
 
     pub(super) fn recording(&self) -> Option<&'a Recording> {
-        self.active.view.lab.monitor.recording()
+        self.active.view.lab.live.recording()
     }
 
     pub(super) fn lane_of(&self, subject: &Subject) -> Option<LaneId> {
@@ -217,6 +257,11 @@ impl<'a> Scene<'a> {
     pub(super) fn state_of(&self, subject: &Subject) -> Option<&'a State> {
         let lane = &self.recording()?[self.lane_of(subject)?];
         Some(lane.state_before(self.period_since(SimTime::ZERO).to))
+    }
+
+    /// Whether kubectl can change anything.
+    pub(super) fn is_writable(&self) -> bool {
+        self.state_of(&Subject::Api).is_none_or(|state| !state.is_unwell())
     }
 
     /// When the recorded state last changed; zero if it never did.
@@ -238,8 +283,17 @@ impl<'a> Scene<'a> {
             TimerKind::NotReady => "dashboard-timer-not-ready",
             TimerKind::Lease => "dashboard-timer-lease",
         };
-        let say = |id: &str| Ink::Busy.say(self.context.sentence(id, &[("time", &left)]));
-        Some(say(id).or(say(&format!("{id}-short"))))
+        let say =
+            |id: &str, time: &str| Ink::Busy.say(self.context.sentence(id, &[("time", time)]));
+        let short = format!("{id}-short");
+        if timer.is_exact {
+            return Some(say(id, &left).or(say(&short, &left)));
+        }
+        let (about, terse) = (
+            self.context.sentence("dashboard-timer-about", &[("time", &left)]),
+            format!("~{left}"),
+        );
+        Some(say(id, &about).or(say(id, &terse)).or(say(&short, &terse)))
     }
 
     pub(super) fn timer(&self, key: &ObjectKey) -> Option<Timer> {
@@ -248,7 +302,11 @@ impl<'a> Scene<'a> {
                 Duty::StaleLease { until, .. } => Some(*until),
                 _ => None,
             });
-            return Some(Timer { kind: TimerKind::Lease, ends_at: expiries.max()? });
+            return Some(Timer {
+                kind: TimerKind::Lease,
+                ends_at: expiries.max()?,
+                is_exact: false,
+            });
         }
         match key.kind {
             Kind::Pod => timers::of_pod(self.cluster, key),
@@ -258,6 +316,10 @@ impl<'a> Scene<'a> {
     }
 
     /// `web…78q8t`. A name without an ellipsis works in kubectl.
+    pub(super) fn short_name(&self, pod: &ObjectKey) -> String {
+        self.pod_name(pod, self.workload(pod).map_or(pod, |workload| &workload.id.0))
+    }
+
     pub(super) fn pod_name(&self, pod: &ObjectKey, workload: &ObjectKey) -> String {
         match pod.name.rsplit_once('-') {
             Some((_, suffix)) if workload.kind == Kind::Deployment => {

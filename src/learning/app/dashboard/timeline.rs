@@ -1,16 +1,22 @@
 //! The Timeline tab: every lane that changed in the session, and the events in words.
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_lab::recording::{Fact, tell};
 
 use super::chart;
+use super::history::History;
 use super::scene::Scene;
 use crate::lab::lines::Line;
 use crate::lab::time_chart::TimeChart;
 
 /// `rows` includes the row of requests. `None` until recording has started.
 #[must_use]
-pub fn chart(scene: &Scene<'_>, columns: usize, rows: usize) -> Option<TimeChart> {
+pub fn chart(
+    scene: &Scene<'_>,
+    history: &History<'_>,
+    columns: usize,
+    rows: usize,
+) -> Option<TimeChart> {
     let recording = scene.recording()?;
     let mut subjects = chart::changed(scene, recording.from);
     if subjects.is_empty() {
@@ -18,10 +24,12 @@ pub fn chart(scene: &Scene<'_>, columns: usize, rows: usize) -> Option<TimeChart
     }
 
     // When there are too many, the latest matter most.
+    subjects.retain(|subject| !chart::miscounts(scene, subject));
+    subjects.stable_sort_by_key(|subject| scene.changed_at(subject));
     let skipped = subjects.len().saturating_sub(rows.saturating_sub(1));
     let ids = Vec::from_iter(subjects.iter().skip(skipped).filter_map(|it| recording.find(it)));
     let period = chart::covering(recording.from, recording.until, recording);
-    Some(chart::draw(scene, recording, &ids, period, period.from, columns))
+    Some(chart::draw(scene, history, recording, &ids, period, columns, rows))
 }
 
 /// What happened, oldest first, including what lies after the viewed instant.

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::dashboard;
 use crate::keymap::{self, Danger, Entry, Topic};
 use crate::lab::state::Shown;
-use crate::lab::{account, draft, programme};
+use crate::lab::{draft, history_pane};
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
@@ -256,25 +256,20 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
         keys.push(back_to_story());
         return keys;
     }
-    if let Some(programme) = programme::shown(active) {
-        if seen.must_read_on && account::on_enter(context, active).is_none() {
-            keys.insert(0, Key::new("enter", "key-read-on", None));
-        }
+    let lab = &active.view.lab;
+    let is_waiting = history_pane::on_enter(context, active).is_none();
+    if seen.must_read_on && is_waiting {
+        keys.insert(0, Key::new("enter", "key-read-on", Some(Target::Key(Action::Enter))));
+    }
+    if let Some(programme) = lab.programme() {
         if let count @ 1.. = programme.items.iter().filter(|item| item.has_begun()).count() {
             keys.push(numbers(context, count, "key-other-account"));
         }
         keys.extend(from_shell(context, &[Action::Quit]));
         return keys;
     }
-
-    if let Some(comparison) = account::comparison(&active.view.lab)
-        .filter(|_| account::on_enter(context, active).is_none())
-    {
+    if let Some(comparison) = lab.comparison().filter(|it| is_waiting && !it.may_be_needless()) {
         keys.insert(0, numbers(context, comparison.alternatives.len(), "key-lab-show"));
-    }
-
-    if seen.must_read_on && account::on_enter(context, active).is_none() {
-        keys.insert(0, Key::new("enter", "key-read-on", Some(Target::Key(Action::Enter))));
     }
 
     // In a lesson the way back matters more than the next failure.
@@ -282,7 +277,7 @@ fn of_account(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> Vec
     ways.push(back_to_story());
     if !active.session.lesson().is_sandbox() {
         ways.reverse();
-    } else if account::on_enter(context, active).is_none() {
+    } else if history_pane::on_enter(context, active).is_none() {
         keys.insert(keys.len().min(2), ways.remove(0));
     }
     keys.extend(ways);

@@ -41,3 +41,9 @@ pub(crate) fn is_veil_down(lesson: &Lesson) -> bool {
 fn is_unsolved(lesson: &Lesson) -> bool {
     !lesson.is_behind() && !lesson.is_finished()
 }
+
+/// Whether causes, repairs and the history would give away what the learner is to guess or to find.
+#[must_use]
+pub fn hides_results(session: &Session) -> bool {
+    is_cause_secret(session) || assessment::running(session).is_some()
+}

@@ -87,7 +87,7 @@ pub fn travel(
 
     active.console.discard_undone(&active.session, &locale.text("prompt-undone"));
     active.view.lab.cancel();
-    active.view.dashboard.fixes.cancel();
+    active.view.dashboard.fixes.is_wanted = false;
     active.view.epoch += 1;
     Ok(text)
 }

@@ -1,6 +1,7 @@
-//! The failure that a step releases (`afterStep`). While that step is shown, the dashboard's countdown,
-//! headline and chart stay below the lesson.
+//! The failure that a step releases (`afterStep`). While that step is shown, its countdown, the
+//! status and the chart stay below the lesson. They do the same for a failure that the learner injects.
 
+use podlab_engine::SimDuration;
 use podlab_scenario::pause;
 use podlab_scenario::schedule::Schedule;
 use podlab_session::Session;
@@ -8,10 +9,13 @@ use podlab_session::Session;
 use super::secrets;
 use crate::context::Context;
 use crate::dashboard::fixes;
-use crate::dashboard::report::Report;
 use crate::dashboard::scene::Scene;
+use crate::dashboard::status::Status;
 use crate::symbols::Meaning;
 use crate::web::content::Remark;
+
+/// The status stays this long after the result of the learner's failure has become final.
+const LINGERING: SimDuration = SimDuration::from_secs(30);
 
 /// Whether the lab has to record the cluster. A data centre is too large, and has its own view.
 #[must_use]
@@ -29,9 +33,24 @@ pub fn is_shown(context: &Context<'_>) -> bool {
     })
 }
 
-/// The countdown until the failure starts, and then what it does.
+/// Whether the status and the chart stand below the lesson.
 #[must_use]
-pub fn headline(scene: &Scene<'_>, report: &Report) -> Remark {
+pub fn shows_status(context: &Context<'_>) -> bool {
+    let has_own_failure = context.active.is_some_and(|active| {
+        let (lab, session) = (&active.view.lab, &active.session);
+        let is_recent = |item: &podlab_lab::Item| {
+            item.closed_at().is_none_or(|at| session.now() < at + LINGERING)
+        };
+        !session.lesson().is_sandbox()
+            && lab.shown.is_none()
+            && lab.live.last_failure().is_some_and(is_recent)
+    });
+    has_own_failure || is_shown(context)
+}
+
+/// The countdown until the failure starts, and then the worst problem.
+#[must_use]
+pub fn headline(scene: &Scene<'_>, status: &Status) -> Remark {
     let lesson = scene.active.session.lesson();
     let schedule = Schedule::of(lesson);
     let coming = &schedule.cues()[schedule.begun_count()..];
@@ -43,6 +62,6 @@ pub fn headline(scene: &Scene<'_>, report: &Report) -> Remark {
         None if is_ahead => {
             Remark { text: scene.context.text("lesson-event-starts"), meaning: Meaning::Busy }
         }
-        None => Remark { text: report.headline.text.clone(), meaning: report.headline.meaning },
+        None => status.headline(scene),
     }
 }

@@ -45,7 +45,7 @@ pub fn is_editable(context: &Context<'_>) -> bool {
 }
 
 /// `None` until the learner has opened the editor.
-pub(super) fn written(session: &Session) -> Option<String> {
+pub(crate) fn written(session: &Session) -> Option<String> {
     let bytes = session.cluster().workstation().read_file(&format!("{HOME}/{FILE}"))?;
     Some(String::from_utf8_lossy(&bytes).into_owned())
 }

@@ -3,7 +3,7 @@
 use podlab_engine::SimDuration;
 use podlab_lab::recording::{Fact, Recording, Stop};
 use podlab_lab::{Account, Harm, HarmKind};
-use podlab_scenario::failure::Plan;
+use podlab_scenario::failure::{Plan, Symptom};
 
 use super::report::{self, Sentence};
 use super::{harms, words};
@@ -15,16 +15,9 @@ const HARMS_MAX: usize = 3;
 
 pub type Paragraph = Vec<Sentence>;
 
-/// What else is known about the stop of a Pod.
-pub(crate) struct Aftermath {
-    pub(crate) has_failed_requests: bool,
-    pub(crate) had_no_ready_pod: bool,
-}
-
-/// The id of the text that says how a Pod has stopped. The dashboard uses the same. `facts` are the Pod's.
-pub(crate) fn id_of_stop(stop: &Stop, facts: &[&Fact], aftermath: &Aftermath) -> &'static str {
+/// The id of the text that says how a Pod has stopped. `facts` are the Pod's.
+fn id_of_stop(stop: &Stop, facts: &[&Fact], has_failed_requests: bool) -> &'static str {
     let has = |is_it: fn(&Fact) -> bool| facts.iter().any(|fact| is_it(fact));
-    let Aftermath { has_failed_requests, had_no_ready_pod } = *aftermath;
     match (stop.was_killed, stop.code) {
         (true, _)
             if has(|fact| matches!(fact, Fact::SignalLost { .. } | Fact::SignalIgnored { .. })) =>
@@ -32,7 +25,6 @@ pub(crate) fn id_of_stop(stop: &Stop, facts: &[&Fact], aftermath: &Aftermath) ->
             "dashboard-killed-ignored"
         }
         (true, _) => "dashboard-killed",
-        _ if has_failed_requests && had_no_ready_pod => "dashboard-stopped-last",
         _ if has_failed_requests && has(|fact| matches!(fact, Fact::ExitedAtOnce { .. })) => {
             "dashboard-stopped-early"
         }
@@ -51,17 +43,32 @@ pub fn of(
     account: &Account,
     recording: &Recording,
 ) -> Vec<Paragraph> {
+    let mut paragraphs = result(locale, plan, account, recording);
+    if let Some(plan) =
+        plan.filter(|_| account.outcome.stop.is_none() || !is_about_stop(plan, account))
+    {
+        paragraphs[0]
+            .insert(0, Sentence::new(plan.fill(locale.read(&plan.failure.say)), Meaning::Text));
+    }
+    paragraphs
+}
+
+/// The same without the sentence that says what a failure does. There is at least one paragraph.
+#[must_use]
+pub fn result(
+    locale: &Locale,
+    plan: Option<&Plan>,
+    account: &Account,
+    recording: &Recording,
+) -> Vec<Paragraph> {
     let outcome = &account.outcome;
     let stop = outcome.stop.filter(|_| is_about_stop(plan, account));
-    let mut sentences = Vec::new();
-    match (stop, plan) {
-        (Some(stop), _) => sentences.extend(of_stop(locale, &stop, account, recording)),
-        (None, Some(plan)) => {
-            sentences.push(Sentence::new(plan.fill(locale.read(&plan.failure.say)), Meaning::Text))
-        }
-        (None, None) => {}
-    }
+    let mut sentences =
+        Vec::from_iter(stop.and_then(|stop| of_stop(locale, &stop, account, recording)));
     let Some(ending) = account.ending() else {
+        // The other harms have no final length yet.
+        let lost = outcome.harms.iter().filter(|harm| harm.kind == HarmKind::DataLost);
+        sentences.extend(lost.map(|harm| report::harm(locale, plan, account, harm)));
         sentences.extend(report::requests(locale, account));
         return vec![sentences];
     };
@@ -113,7 +120,7 @@ fn longest(mut harms: Vec<&Harm>) -> Vec<&Harm> {
 /// Whether deleting a Pod is all that was done, so that its stop is the news.
 fn is_about_stop(plan: Option<&Plan>, account: &Account) -> bool {
     match plan {
-        Some(plan) => matches!(&*plan.failure.name, "sigterm" | "sigterm-ignored"),
+        Some(plan) => matches!(plan.failure.symptom, Some(Symptom::Stop | Symptom::Sigkill)),
         None => {
             account.outcome.harms.iter().all(|harm| {
                 !matches!(
@@ -136,12 +143,8 @@ fn of_stop(
 ) -> Option<Sentence> {
     let lines =
         recording.lines.iter().filter(|line| line.lane == stop.pod && line.at >= stop.since);
-    let aftermath = Aftermath {
-        has_failed_requests: account.outcome.requests_lost.own > 0,
-        // The harms say so, with its length.
-        had_no_ready_pod: false,
-    };
-    let id = id_of_stop(stop, &Vec::from_iter(lines.map(|line| &line.fact)), &aftermath);
+    let has_failed_requests = account.outcome.requests_lost.own > 0;
+    let id = id_of_stop(stop, &Vec::from_iter(lines.map(|line| &line.fact)), has_failed_requests);
 
     let (time, code) = (words::time(locale, stop.took), stop.code.to_string());
     let name = &*recording.workload_of(stop.pod)?.name;

@@ -5,14 +5,15 @@ use podlab_lab::{Account, Programme};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::programme::may_be_luck;
 use super::report::Sentence;
 use super::sections::Section;
 use super::table::Table;
 use super::time_chart::{Frame, Mark, Piece, TimeChart};
 use super::variants::{Compared, SetUp, table_of_totals};
-use super::{account, closing, results};
+use super::{closing, results};
 use crate::context::Context;
+use crate::dashboard::prevent::may_be_luck;
+use crate::guidance::secrets::hides_results;
 use crate::state::preferences::Keyboard;
 use crate::symbols::Meaning;
 
@@ -40,19 +41,15 @@ enum Source<'a> {
 /// A script has been written for the screens that it knows.
 fn source<'a>(context: &Context<'a>) -> Option<Source<'a>> {
     let active = context.active.filter(|it| {
-        !account::is_secret(&it.session) && context.preferences().keyboard != Keyboard::Script
+        !hides_results(&it.session) && context.preferences().keyboard != Keyboard::Script
     })?;
     let lab = &active.view.lab;
-    if let Some(programme) = lab.timeline().filter(|_| !lab.shows_own_failure) {
+    if let Some(programme) = lab.timeline() {
         return Some(Source::Timeline(programme));
     }
 
-    let watch = &lab
-        .follower
-        .trouble()
-        .filter(|it| it.is_learners && active.session.lesson().is_sandbox())?
-        .watch;
-    Some(Source::Failure(watch.account()?, watch.recording()?))
+    let item = lab.live.last_failure().filter(|_| active.session.lesson().is_sandbox())?;
+    Some(Source::Failure(item.account()?, lab.live.recording()?))
 }
 
 #[must_use]

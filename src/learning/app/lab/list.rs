@@ -1,4 +1,4 @@
-//! The list of what can be broken, and of what can be repaired.
+//! The one menu of what can be broken or repaired. On the dashboard it also has the views and commands.
 
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
@@ -10,16 +10,18 @@ use podlab_scenario::failure::{self, Failure, Group, Need, Plan, Survey, Target}
 use podlab_scenario::{Command, catalog};
 use podlab_session::{Cluster, Fault, Session};
 
-use super::account::is_secret;
 use super::pane::{LabBlock, Offer, Pane, RowLook};
 use super::repairs::{self, NextFailure};
 use super::report::Sentence;
 use super::{runs, words};
+use crate::action::Action;
 use crate::context::Context;
+use crate::dashboard::{self, menu};
 use crate::guidance::secrets;
 use crate::locale::LocaleExt;
 use crate::pane::fault_options::{self, FaultOption, FaultRow};
 use crate::state::active_session::ActiveSession;
+use crate::state::preferences::Keyboard;
 use crate::symbols::Meaning;
 use crate::topology_item::{TopologyItem, TopologyItemExt};
 use crate::web::command::Key;
@@ -30,7 +32,7 @@ const TARGETS_MAX: usize = 12;
 
 #[derive(Default)]
 pub struct List {
-    /// The list has only what can happen to this.
+    /// What can happen to this comes first.
     around: Option<TopologyItem>,
     words: String,
     /// What the words mean, which is worked out once for each search.
@@ -56,7 +58,9 @@ struct Query {
 struct Plans {
     revision: u64,
     object: Option<ObjectKey>,
-    survey: Option<Survey>,
+    /// Around that object, and of the whole cluster.
+    around: Option<Survey>,
+    general: Option<Survey>,
     by_name: SortedMap<String, Result<Arc<[Plan]>, Need>>,
 }
 
@@ -64,11 +68,14 @@ struct Plans {
 enum Section {
     Failures(Group),
     Faults,
+    Views,
+    Session,
 }
 
 enum Row<'a> {
-    Account,
+    History,
     Harden,
+    Entry(menu::Entry),
     Repair(&'a Arc<Plan>),
     Heading { section: Section, hidden: usize },
     Failure(&'a Failure),
@@ -77,12 +84,14 @@ enum Row<'a> {
 
 #[derive(PartialEq)]
 enum RowKey {
-    Account,
+    History,
     Harden,
+    Entry(String),
     Repair(String, Option<ObjectKey>),
     Heading(Section),
     Failure(String),
-    Fault(&'static str),
+    /// With its first target and the number of the others, since the selection has rows of its own.
+    Fault(&'static str, String, usize),
 }
 
 /// What enter has asked for.
@@ -90,7 +99,9 @@ pub enum Choice {
     Break(Box<Plan>),
     RepairAndBreak(NextFailure),
     Repair(Arc<Plan>),
-    ShowAccount,
+    ShowHistory,
+    Action(Action),
+    Restart,
     OpenLab,
     OpenHarden,
     Inject(Fault),
@@ -101,12 +112,15 @@ pub enum Choice {
 impl Row<'_> {
     fn key(&self) -> RowKey {
         match self {
-            Self::Account => RowKey::Account,
+            Self::History => RowKey::History,
+            Self::Entry(entry) => RowKey::Entry(entry.label.clone()),
             Self::Harden => RowKey::Harden,
             Self::Repair(plan) => RowKey::Repair(plan.failure.name.clone(), plan.target.clone()),
             Self::Heading { section, .. } => RowKey::Heading(*section),
             Self::Failure(failure) => RowKey::Failure(failure.name.clone()),
-            Self::Fault(row) => RowKey::Fault(row.caption()),
+            Self::Fault(row) => {
+                RowKey::Fault(row.caption(), row.first.target.clone(), row.others.len())
+            }
         }
     }
 }
@@ -168,7 +182,8 @@ impl List {
     pub fn enter(&mut self, context: &Context<'_>) -> Option<Choice> {
         let mut rows = self.rows(context);
         Some(match rows.swap_remove(self.cursor(context, &rows)?) {
-            Row::Account => Choice::ShowAccount,
+            Row::History => Choice::ShowHistory,
+            Row::Entry(entry) => entry.choice,
             Row::Harden => Choice::OpenHarden,
             Row::Repair(plan) => Choice::Repair(Arc::clone(plan)),
             Row::Heading { section, .. } => {
@@ -215,11 +230,14 @@ impl List {
 
     /// Outside the lab, an enter that follows `? x` by accident must break nothing.
     fn cursor(&self, context: &Context<'_>, rows: &[Row<'_>]) -> Option<usize> {
-        let is_meant = is_lab(context) || !self.words.is_empty() || self.around.is_some();
+        let is_meant = is_lab(context)
+            || is_on_dashboard(context)
+            || !self.words.is_empty()
+            || self.around.is_some();
         rows.iter().position(|row| match (&self.chosen, row) {
             (Some(chosen), _) => row.key() == *chosen,
-            (None, Row::Account) => false,
-            (None, Row::Harden) => !self.words.is_empty(),
+            (None, Row::History) => false,
+            (None, Row::Harden | Row::Entry(_)) => !self.words.is_empty(),
             (None, Row::Repair(_)) => self.around.is_none(),
             (None, Row::Heading { .. }) => !is_meant,
             (None, Row::Failure(_)) => is_meant,
@@ -261,12 +279,17 @@ impl List {
             *plans = Plans { revision, object, ..Plans::default() };
         }
 
-        let survey = plans.survey.get_or_insert_with(|| match &plans.object {
-            Some(key) => Survey::around(cluster, key),
-            None => Survey::of(cluster),
-        });
-        let make = || Plan::choices(failure, cluster, survey, TARGETS_MAX).map(Arc::from);
-        plans.by_name.entry(failure.name.clone()).or_insert_with(make).clone()
+        let Plans { object, around, general, by_name, .. } = plans;
+        let is_typed = self.query(cluster).target.is_some();
+        let make = || {
+            let aim = object.as_ref().filter(|key| is_typed || concerns(failure, key, cluster));
+            let survey = match aim {
+                Some(key) => around.get_or_insert_with(|| Survey::around(cluster, key)),
+                None => general.get_or_insert_with(|| Survey::of(cluster)),
+            };
+            Plan::choices(failure, cluster, survey, TARGETS_MAX).map(Arc::from)
+        };
+        by_name.entry(failure.name.clone()).or_insert_with(make).clone()
     }
 
     fn rows<'a>(&self, context: &Context<'a>) -> Vec<Row<'a>> {
@@ -278,22 +301,13 @@ impl List {
         let mut options = fault_options::matching(context, &self.words, selected.as_deref());
         let history = self.history.get_or_init(|| fault_options::history(session.cluster()));
         // In a puzzle, the choice and the order of the repairs must not give its cause away.
-        let is_open = !is_secret(session);
+        let is_open = !secrets::hides_results(session);
         if is_open {
             options.retain(|it| !it.is_repair || fault_options::is_needed(&it.fault, history));
         }
         let query = self.query(session.cluster());
         if query.target.is_some() {
             failures.retain(|it| it.target != Target::Cluster);
-        } else if let Some((object, name)) = self.object().zip(selected) {
-            failures.retain(|it| {
-                concerns(it, object.kind) && self.plans_of(it, session.cluster()).is_ok()
-            });
-            // Whoever types the name of another object means that one, whatever is selected.
-            if self.words.is_empty() {
-                let has_faults = matches!(object.kind, Kind::Pod | Kind::Node);
-                options.retain(|it| has_faults && it.is_about(&name));
-            }
         }
 
         // What is broken comes first, and then what the lesson asks for.
@@ -308,8 +322,14 @@ impl List {
                 |row: &FaultRow| row.others.is_empty() && is_in_an_undo(&row.first.fault, active);
             first.retain(|row| !undone_anyway(row));
         }
-        let [first, faults] =
-            [first, faults].map(|rows| Vec::from_iter(rows.into_iter().map(Row::Fault)));
+        let first = Vec::from_iter(first.into_iter().map(Row::Fault));
+        let mut entries = Vec::new();
+        if is_on_dashboard(context) {
+            entries = vec![
+                (Section::Views, menu::of_views(context)),
+                (Section::Session, menu::of_session(context, active)),
+            ];
+        }
 
         let is_free = context.class.is_none() && !active.view.is_only_lesson;
         let harden = (is_lab(context) && is_free).then_some(Row::Harden);
@@ -319,43 +339,91 @@ impl List {
                 .partition(|it| it.name == query.failure || failure::is_named(it, &self.words));
             let [named, others] = [named, others].map(|it| it.into_iter().map(Row::Failure));
             let harden = harden.filter(|_| self.words.trim() == catalog::HARDEN);
+            let words = self.words.to_lowercase();
+            let is_found = |entry: &menu::Entry| {
+                words.split_whitespace().all(|word| entry.label.to_lowercase().contains(word))
+            };
+            let entries = entries
+                .into_iter()
+                .flat_map(|(_, entries)| entries)
+                .filter(is_found)
+                .map(Row::Entry);
+            let faults = faults.into_iter().map(Row::Fault);
             return harden
                 .into_iter()
                 .chain(first)
                 .chain(named)
+                .chain(entries)
                 .chain(faults)
                 .chain(others)
                 .collect();
         }
 
-        let lab = &active.view.lab;
-        let has_account = is_open && lab.follower.account().is_some_and(|it| it.length() > 1);
+        let live = &active.view.lab.live;
+        let has_history = is_open && live.actions().next().is_some() && !is_on_dashboard(context);
         let mut rows =
-            Vec::from_iter((has_account && self.around.is_none()).then_some(Row::Account));
-        rows.extend(lab.follower.repairs().broken().iter().rev().map(Row::Repair).chain(first));
-        match self.around {
-            Some(TopologyItem::Component { .. }) => {
-                rows.extend(faults.into_iter().chain(failures.into_iter().map(Row::Failure)))
-            }
-            Some(_) => rows.extend(failures.into_iter().map(Row::Failure).chain(faults)),
-            None => rows.extend(self.sections(&failures, faults).into_iter().chain(harden)),
-        }
+            Vec::from_iter((has_history && self.around.is_none()).then_some(Row::History));
+        rows.extend(live.broken().rev().filter(|_| is_open).map(Row::Repair).chain(first));
+
+        self.add_own_rows(context, &mut failures, &faults, &mut rows);
+        let faults = (Section::Faults, faults.into_iter().map(Row::Fault).collect());
+        let entries = entries
+            .into_iter()
+            .map(|(section, entries)| (section, entries.into_iter().map(Row::Entry).collect()));
+        rows.extend(self.sections(&failures, [faults].into_iter().chain(entries).collect()));
+        rows.extend(harden);
         rows
     }
 
+    /// Moves what can happen to the selected object into `rows`.
+    fn add_own_rows<'a>(
+        &self,
+        context: &Context<'a>,
+        failures: &mut Vec<&'a Failure>,
+        faults: &[FaultRow],
+        rows: &mut Vec<Row<'a>>,
+    ) {
+        let Some(((object, name), cluster)) =
+            self.object().zip(self.selected()).zip(context.cluster())
+        else {
+            return;
+        };
+
+        // Planning every failure would delay the key, so the dashboard says in the preview what one lacks.
+        let is_own = |failure: &mut &Failure| {
+            concerns(failure, &object, cluster)
+                && (is_on_dashboard(context) || self.plans_of(failure, cluster).is_ok())
+        };
+        let own = Vec::from_iter(failures.extract_if(.., is_own).map(Row::Failure));
+        let has_faults = matches!(object.kind, Kind::Pod | Kind::Node);
+        let own_faults =
+            faults.iter().filter(|_| has_faults).filter_map(|row| row.about(&name)).map(Row::Fault);
+        match self.around {
+            Some(TopologyItem::Component { .. }) => rows.extend(own_faults.chain(own)),
+            _ => rows.extend(own.into_iter().chain(own_faults)),
+        }
+    }
+
     /// A folded group shows the failures that people want to see most.
-    fn sections<'a>(&self, failures: &[&'a Failure], faults: Vec<Row<'a>>) -> Vec<Row<'a>> {
+    fn sections<'a>(
+        &self,
+        failures: &[&'a Failure],
+        others: Vec<(Section, Vec<Row<'a>>)>,
+    ) -> Vec<Row<'a>> {
         let groups = failures.chunk_by(|one, other| one.group == other.group);
         let groups = groups.map(|it| {
             (Section::Failures(it[0].group), it.iter().copied().map(Row::Failure).collect())
         });
 
         let mut rows = Vec::new();
-        for (section, members) in groups.chain([(Section::Faults, faults)]) {
+        for (section, members) in groups.chain(others) {
             let shown = match section {
                 _ if self.unfolded.contains(&section) => members.len(),
                 Section::Failures(Group::Pods) => 4,
-                Section::Failures(Group::Network) | Section::Faults => 0,
+                Section::Failures(Group::Network)
+                | Section::Faults
+                | Section::Views
+                | Section::Session => 0,
                 Section::Failures(_) => 1,
             };
             rows.push(Row::Heading { section, hidden: members.len().saturating_sub(shown) });
@@ -366,7 +434,8 @@ impl List {
 
     #[must_use]
     pub fn pane(&self, context: &Context<'_>) -> Pane {
-        let title = [Some(context.text("fault-title")), self.selected()];
+        let id = if is_on_dashboard(context) { "dashboard-palette" } else { "fault-title" };
+        let title = [Some(context.text(id)), self.selected()];
         let title = Vec::from_iter(title.into_iter().flatten()).join(": ");
         let mut pane = Pane { title, search: Some(self.words.clone()), ..Pane::default() };
 
@@ -390,7 +459,8 @@ impl List {
     /// Says what enter would do on a row. Returns the name of a failure's target.
     fn describe(&self, context: &Context<'_>, row: &Row<'_>, pane: &mut Pane) -> Option<String> {
         let (details, enter) = match row {
-            Row::Account => (
+            Row::Entry(_) => (Vec::new(), "key-open"),
+            Row::History => (
                 vec![LabBlock::say(context.text("lab-about-account"), Meaning::Text)],
                 "key-lab-show",
             ),
@@ -399,7 +469,7 @@ impl List {
             }
             Row::Repair(plan) => {
                 let commands =
-                    context.active?.view.lab.follower.repair_commands(plan, context.cluster()?);
+                    context.active?.view.lab.live.runs().repair(plan, context.cluster()?);
                 (vec![LabBlock::commands(&commands)], "key-lab-repair")
             }
             Row::Heading { .. } => {
@@ -430,9 +500,9 @@ impl List {
         failure: &Failure,
         pane: &mut Pane,
     ) -> Option<String> {
-        let broken = context.active?.view.lab.follower.repairs().broken();
+        let broken = Vec::from_iter(context.active?.view.lab.live.broken());
         let repair =
-            repairs::titles(context, broken).filter(|_| repairs_first(context)).map(|titles| {
+            repairs::titles(context, &broken).filter(|_| repairs_first(context)).map(|titles| {
                 LabBlock::Remark {
                     text: context.sentence("lab-repairs-first", &[("titles", &titles)]),
                 }
@@ -490,7 +560,8 @@ fn block(
 ) -> LabBlock {
     let locale = context.locale;
     let (look, title, detail) = match row {
-        Row::Account => (RowLook::Account, context.text("lab-what-happened"), None),
+        Row::History => (RowLook::Account, context.text("history-title"), None),
+        Row::Entry(entry) => (RowLook::Command, entry.label.clone(), None),
         Row::Harden => (RowLook::Account, context.text("board-home"), None),
         Row::Repair(plan) => {
             let title = context
@@ -501,14 +572,16 @@ fn block(
             let title = match section {
                 Section::Failures(group) => words::group(locale, *group),
                 Section::Faults => context.text("lab-group-faults"),
+                Section::Views => context.text("help-views"),
+                Section::Session => context.text("dashboard-palette-session"),
             };
             let more =
                 (*hidden > 0).then(|| locale.with("lab-more", &[("count", (*hidden).into())]));
             (if more.is_some() { RowLook::Folded } else { RowLook::Unfolded }, title, more)
         }
         Row::Failure(failure) => {
-            let follower = context.active.map(|it| &it.view.lab.follower);
-            let result = follower.and_then(|it| runs::last_result(locale, it, &failure.name));
+            let known = context.active.map(|active| active.view.lab.live.runs());
+            let result = known.and_then(|it| runs::last_result(locale, it, &failure.name));
             (RowLook::Failure, words::title(locale, failure).to_owned(), target.or(result))
         }
         Row::Fault(row) => {
@@ -524,10 +597,16 @@ fn block(
     LabBlock::Row { index, look, title, detail: detail.unwrap_or_default(), is_chosen }
 }
 
-/// Whether a failure happens to an object of this kind.
-fn concerns(failure: &Failure, kind: Kind) -> bool {
-    match kind {
-        Kind::Node => matches!(failure.target, Target::Node | Target::Master),
+/// Whether a failure happens to an object like this.
+fn concerns(failure: &Failure, object: &ObjectKey, cluster: &Cluster) -> bool {
+    let is_master =
+        || cluster.control_plane_nodes().iter().any(|master| master.name == object.name);
+    match object.kind {
+        Kind::Node if is_master() => {
+            failure.target == Target::Master
+                || failure.target == Target::Node && cluster.node(&object.name).is_some()
+        }
+        Kind::Node => failure.target == Target::Node,
         Kind::Service => failure.target == Target::Service,
         Kind::PersistentVolumeClaim => failure.target == Target::Claim,
         Kind::ResourceQuota => failure.group == Group::Quotas,
@@ -554,18 +633,23 @@ fn faults_of_lesson(session: &Session) -> Vec<&'static str> {
 /// Whether undoing a failure makes this repair, so that it needs no row of its own.
 fn is_in_an_undo(repair: &Fault, active: &ActiveSession) -> bool {
     let line = format!("fault {}", podlab_scenario::fault_syntax::to_text(repair));
-    active
-        .view
-        .lab
-        .follower
-        .repairs()
-        .broken()
-        .iter()
-        .any(|plan| plan.commands(&plan.failure.undo).contains(&line))
+    active.view.lab.live.broken().any(|plan| plan.commands(&plan.failure.undo).contains(&line))
 }
 
+/// Failures add up, except for scripted keys, which expect each to meet a sound cluster.
 fn repairs_first(context: &Context<'_>) -> bool {
-    context.active.is_some_and(|it| repairs::are_due(&it.view.lab.follower, &it.session))
+    let is_scripted = context.preferences().keyboard == Keyboard::Script;
+    context.active.is_some_and(|active| {
+        let lab = &active.view.lab;
+        let is_open = lab.live.last_failure().is_some_and(|item| !item.is_over());
+        is_scripted
+            && active.session.lesson().is_sandbox()
+            && (is_open || lab.live.broken().next().is_some())
+    })
+}
+
+fn is_on_dashboard(context: &Context<'_>) -> bool {
+    context.active.is_some_and(dashboard::is_shown)
 }
 
 fn is_lab(context: &Context<'_>) -> bool {

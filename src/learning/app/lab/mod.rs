@@ -15,26 +15,27 @@
 //! | [`draft`] [`saving`] | the file of an experiment while it is edited; what can be saved |
 //! | [`typed`] | the words `again`, `protect`, `repair` and `save` |
 //! | [`pane`] | the blocks that the terminal and the page draw in the place of the story |
-//! | [`list`] [`account`] [`programme`] | the panes: what can be broken, what has happened, and the course of an experiment |
+//! | [`list`] [`history_pane`] | the menu of failures; the history, where there is no dashboard |
 //! | [`board`] | the failures that a goal asks to survive, as a pane and as lines |
-//! | [`plain`] | the account as lines that are printed once |
+//! | [`fix_tests`] | tests the fixes for the latest failure in the background |
+//! | [`plain`] | the history as lines that are printed once |
 
-pub mod account;
 pub mod assumptions;
 pub mod board;
 pub mod chart;
 pub mod closing;
 pub mod dial;
 pub mod draft;
+pub mod fix_tests;
 pub mod harms;
 pub mod headline;
+pub mod history_pane;
 pub mod lanes;
 pub mod lines;
 pub mod list;
 pub mod overview;
 pub mod pane;
 pub mod plain;
-pub mod programme;
 mod repairs;
 pub mod report;
 pub mod report_file;

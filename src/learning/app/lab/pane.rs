@@ -77,6 +77,8 @@ pub enum RowLook {
     Failure,
     Repair,
     Account,
+    /// A view, or a command of the session.
+    Command,
     /// An entry of an experiment that is still to come.
     Coming,
     /// One that has an account. That follows its row if it is chosen.
@@ -138,7 +140,7 @@ impl LabBlock {
         earlier.into_iter().chain(moments).chain(wait).chain(result).chain(verdicts).collect()
     }
 
-    pub(super) fn commands(commands: &[String]) -> Self {
+    pub(crate) fn commands(commands: &[String]) -> Self {
         Self::Commands {
             lines: commands.iter().flat_map(|it| it.lines()).map(str::to_owned).collect(),
         }

@@ -1,42 +1,48 @@
-//! The account in the plain mode, where each sentence is printed once, when it is new.
+//! The history in the plain mode, where each result is printed once, when it is known.
 
-use podlab_engine::SortedSet;
-use podlab_lab::Programme;
+use podlab_engine::{SimTime, SortedSet};
+use podlab_lab::Standing;
 use podlab_scenario::catalog;
+use podlab_scenario::failure::Plan;
 
 use super::chart::Chart;
-use super::report::Report;
-use super::state::is_of_interest;
-use super::{account, board, results};
+use super::{board, results, runs};
 use crate::context::Context;
+use crate::dashboard::history::{History, HistoryRow};
+use crate::dashboard::scene::Scene;
 use crate::plain::block::Block;
-use crate::symbols::Meaning;
 
 #[derive(Default)]
-pub struct PrintedAccount {
+pub struct PrintedHistory {
     has_greeted: bool,
-    trouble: u64,
-    lines: SortedSet<String>,
-    has_result: bool,
-    has_chart: bool,
-    /// What was printed last about an edit, or about a failure that could not be run again.
-    remark: Option<String>,
+    /// What has been printed of each row, by its time and its title.
+    rows: SortedSet<(SimTime, String, Stage)>,
+    has_ending: bool,
+    /// What was printed last about an edit.
+    edits: Option<String>,
     /// The number of the last check whose board has been printed.
     check: usize,
-    /// In an experiment: what has been printed of each entry.
-    entries: SortedSet<(usize, String)>,
 }
 
-impl PrintedAccount {
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    Next,
+    Begun,
+    /// It has recovered, or has turned out to last.
+    Over,
+    Repaired,
+}
+
+impl PrintedHistory {
     /// What has not been printed yet.
     pub fn news(&mut self, context: &Context<'_>) -> Vec<Block> {
         let Some(active) = context.active else { return Vec::new() };
+        let (lab, lesson) = (&active.view.lab, active.session.lesson());
         let is_lab = active.session.scenario().name() == catalog::LAB;
         if is_lab && !std::mem::replace(&mut self.has_greeted, true) {
             return vec![Block::Text(context.text("lab-plain-intro"))];
         }
 
-        let lesson = active.session.lesson();
         let check = podlab_scenario::board::check_count(lesson);
         if !podlab_scenario::board::is_checking(lesson)
             && std::mem::replace(&mut self.check, check) < check
@@ -45,133 +51,116 @@ impl PrintedAccount {
             return lines.into_iter().map(|it| Block::Text(it.text)).collect();
         }
 
-        if let Some(programme) = active.view.lab.programme() {
-            let news = self.news_of_programme(context, programme);
-            if !news.is_empty() {
-                return news;
-            }
-        }
-
-        // Scripts read what the other sandboxes print, so there it takes a failure by its name.
-        let trouble = active.view.lab.follower.trouble().filter(|it| is_lab || it.is_learners);
-        let Some(trouble) = trouble.filter(|it| is_of_interest(it, &active.session)) else {
+        // Scripts read what lessons and the other sandboxes print, so there it takes a failure by its name.
+        let has_history = is_lab || lab.plan().is_some() || lab.programme().is_some();
+        let Some(scene) = Some(context).filter(|_| has_history).and_then(Scene::of) else {
             return Vec::new();
         };
-        if self.trouble != trouble.number {
-            let entries = std::mem::take(&mut self.entries);
-            *self = Self {
-                trouble: trouble.number,
-                has_greeted: true,
-                entries,
-                check,
-                ..Self::default()
-            };
-        }
 
-        let report = account::report(context);
-        let mut lines = Vec::from_iter(
-            trouble.watch.refusal().map(|it| context.sentence("lab-refused", &[("error", it)])),
-        );
-        lines.extend(report.iter().flat_map(moment_lines));
-        if let Some(wait) = report.as_ref().and_then(|report| report.wait.as_ref()) {
-            lines.extend([wait.clone(), context.text("lab-plain-wait")]);
-        }
-        lines.retain(|line| self.lines.insert(line.clone()));
+        let history = History::of(&scene);
+        let next = history.rows.iter().position(|row| row.standing == Standing::Coming);
+        let rows = history.rows.iter().take(next.map_or(usize::MAX, |index| index + 1));
+        let is_told = |row: &&HistoryRow<'_>| match row.item.step() {
+            Some(step) => is_lab || step.purpose().is_some(),
+            None => lab.programme().is_some(),
+        };
+        let mut blocks =
+            Vec::from_iter(rows.filter(is_told).flat_map(|row| self.of_row(&scene, row)));
 
-        let mut blocks: Vec<Block> = lines.into_iter().map(Block::Text).collect();
-        let had_result = std::mem::replace(&mut self.has_result, trouble.watch.has_ended());
-        if let Some(report) = report.filter(|_| self.has_result && !had_result) {
-            blocks.extend(report.result.into_iter().map(|sentence| Block::Text(sentence.text)));
-            blocks.extend(self.cure_and_chart(context, &active.view.lab));
-        }
-
-        let lab = &active.view.lab;
-        let refusal =
-            lab.repairs.refusal().map(|it| context.sentence("lab-refused", &[("error", it)]));
-        let remark = refusal.or_else(|| account::edits(context, lab));
-        let is_new = std::mem::replace(&mut self.remark, remark.clone()) != remark;
-        blocks.extend(remark.filter(|_| is_new).map(Block::Text));
-        blocks
-    }
-
-    fn news_of_programme(&mut self, context: &Context<'_>, programme: &Programme) -> Vec<Block> {
-        let locale = context.locale;
-        let mut blocks = Vec::new();
-        for (index, item) in programme.items.iter().enumerate() {
-            let title =
-                format!("{} {}", results::clock(item), results::title(locale, programme, item));
-            if !item.has_begun() {
-                let next = context.sentence("experiment-plain-next", &[("title", &title)]);
-                blocks.extend(
-                    self.entries.insert((index, next.clone())).then_some(Block::Text(next)),
-                );
-                return blocks;
-            }
-
-            let report = results::report(locale, programme, item);
-            let result = report
-                .result
-                .iter()
-                .chain(&report.verdicts)
-                .filter(|_| item.is_over())
-                .map(|it| it.text.clone());
-            let mut lines = Vec::from_iter(moment_lines(&report).chain(result));
-            lines.retain(|line| self.entries.insert((index, line.clone())));
-
-            // Accounts may overlap, so each part says which one it belongs to.
-            blocks.extend((!lines.is_empty()).then_some(Block::Heading(title)));
-            blocks.extend(lines.into_iter().map(Block::Text));
-        }
-
-        if programme.is_over() {
-            let end = results::ending(locale, programme)
-                .into_iter()
-                .chain(results::conclusion(locale, programme));
-            let new =
-                end.filter(|it| self.entries.insert((programme.items.len(), it.text.clone())));
-            blocks.extend(new.map(|it| Block::Text(it.text)));
-        }
-        blocks
-    }
-
-    /// Nothing is redrawn here, so the comparison is finished before it is printed.
-    fn cure_and_chart(&mut self, context: &Context<'_>, lab: &super::state::Lab) -> Vec<Block> {
-        let mut blocks = Vec::new();
-        if let Some(plan) = account::cure(lab) {
-            blocks.push(Block::Text(context.text("lab-cure")));
-            blocks.push(Block::Code(plan.commands(&plan.failure.undo).join("\n")));
-        }
-
-        if let Some(runs) = account::runs_chart(context, lab).filter(|_| !self.has_chart) {
-            blocks.push(Block::Code(runs.lines(false).join("\n")));
-            blocks.extend(runs.conclusion.map(|it| Block::Text(it.text)));
-        }
-
-        if let Some((plan, comparison)) = lab.plan().zip(account::ended_comparison(lab))
-            && !std::mem::replace(&mut self.has_chart, true)
+        if let Some(played) = lab.programme().filter(|played| played.is_over())
+            && !std::mem::replace(&mut self.has_ending, true)
         {
-            let mut chart = Chart::new(context.locale, plan, &comparison.clone().finish());
-            for (number, bar) in chart.bars.iter_mut().enumerate().skip(1) {
-                bar.title = format!("{number}) {}", bar.title);
-            }
-            blocks.extend((!chart.is_needless).then(|| Block::Code(chart.lines(false).join("\n"))));
-            blocks.extend(chart.conclusion.map(|it| Block::Text(it.text)));
-            blocks.push(Block::Text(context.text("lab-plain-loop")));
-            let lesson = plan.failure.lesson.as_deref();
-            blocks.extend(
-                lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),
-            );
+            let end = results::ending(context.locale, played)
+                .into_iter()
+                .chain(results::conclusion(context.locale, played));
+            blocks.extend(end.map(|sentence| Block::Text(sentence.text)));
         }
+
+        let edits = runs::edits(context.locale, &lab.live, scene.cluster);
+        let is_new = std::mem::replace(&mut self.edits, edits.clone()) != edits;
+        blocks.extend(edits.filter(|_| is_new).map(Block::Text));
         blocks
+    }
+
+    fn of_row(&mut self, scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<Block> {
+        let (context, item) = (&scene.context, row.item);
+        let stage = match row.standing {
+            Standing::Coming => Stage::Next,
+            Standing::Repaired if item.is_final() => Stage::Repaired,
+            Standing::Refused => Stage::Over,
+            _ if item.is_over() => Stage::Over,
+            _ => Stage::Begun,
+        };
+        let (title, first_stage) = (
+            row.title(scene),
+            self.rows.iter().all(|(at, _, stage)| *at != row.at || *stage < Stage::Over),
+        );
+        if !self.rows.insert((row.at, title.clone(), stage)) {
+            return Vec::new();
+        }
+
+        let heading = format!("{} {title}", row.label(scene));
+        match stage {
+            Stage::Next => {
+                vec![Block::Text(context.sentence("experiment-plain-next", &[("title", &heading)]))]
+            }
+            Stage::Begun if item.step().is_some_and(|step| step.failure().is_some()) => {
+                vec![Block::Heading(heading), Block::Text(context.text("lab-plain-wait"))]
+            }
+            Stage::Begun => vec![Block::Heading(heading)],
+            Stage::Over | Stage::Repaired => {
+                let mut blocks = vec![Block::Heading(heading)];
+                blocks.extend(
+                    row.result(scene).into_iter().map(|sentence| Block::Text(sentence.text)),
+                );
+                let is_latest = scene
+                    .active
+                    .view
+                    .lab
+                    .live
+                    .last_failure()
+                    .is_some_and(|last| std::ptr::eq(last, item));
+                blocks.extend(
+                    item.plan()
+                        .filter(|_| is_latest && first_stage)
+                        .into_iter()
+                        .flat_map(|plan| fixes(scene, plan)),
+                );
+                blocks
+            }
+        }
     }
 }
 
-/// What was broken before, and then each sentence with its time.
-fn moment_lines(report: &Report) -> impl Iterator<Item = String> {
-    let sentences = report.moments.iter().flat_map(|moment| {
-        // A count of repeats grows, and would be printed again and again.
-        let facts = moment.sentences.iter().filter(|it| it.meaning != Meaning::Muted);
-        facts.map(move |it| format!("{} {}", moment.clock(), it.text))
-    });
-    report.earlier.clone().into_iter().chain(sentences)
+/// Nothing is redrawn here, so the comparison is finished before it is printed.
+fn fixes(scene: &Scene<'_>, plan: &Plan) -> Vec<Block> {
+    let (context, lab) = (&scene.context, &scene.active.view.lab);
+    let mut blocks = Vec::new();
+    if let Some(broken) = lab.undoable() {
+        blocks.push(Block::Text(context.text("lab-cure")));
+        blocks.push(Block::Code(lab.live.runs().repair(broken, scene.cluster).join("\n")));
+    }
+    if let Some(runs) = runs::chart(context.locale, lab.live.runs(), plan) {
+        blocks.push(Block::Code(runs.lines(false).join("\n")));
+        blocks.extend(runs.conclusion.map(|it| Block::Text(it.text)));
+    }
+
+    let has_fixes = super::fix_tests::plan(&lab.live).is_some();
+    if let Some(comparison) = has_fixes
+        .then(|| lab.fix_tests.finished(&lab.live, scene.active.session.scenario()))
+        .flatten()
+    {
+        let mut chart = Chart::new(context.locale, plan, &comparison);
+        for (number, bar) in chart.bars.iter_mut().enumerate().skip(1) {
+            bar.title = format!("{number}) {}", bar.title);
+        }
+        blocks.extend((!chart.is_needless).then(|| Block::Code(chart.lines(false).join("\n"))));
+        blocks.extend(chart.conclusion.map(|it| Block::Text(it.text)));
+        blocks.push(Block::Text(context.text("lab-plain-loop")));
+        let lesson = plan.failure.lesson.as_deref();
+        blocks.extend(
+            lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),
+        );
+    }
+    blocks
 }

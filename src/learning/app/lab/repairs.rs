@@ -4,14 +4,12 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Follower, Trouble, is_troubled};
+use podlab_lab::{LiveRun, Standing, is_troubled};
 use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Repeat, Script};
 use podlab_session::Session;
 
-use super::pane::{LabBlock, Pane};
 use super::words;
 use crate::context::Context;
-use crate::symbols::Meaning;
 
 /// What is still unwell after this long stays so, and the next account names it.
 const RECOVERY_TIME_MAX: SimDuration = SimDuration::from_secs(180);
@@ -56,31 +54,12 @@ impl NextFailure {
 
 #[derive(Default)]
 pub(super) struct Repairs {
-    /// Oldest first.
+    /// Oldest first. Each is taken out when its repair starts.
     plans: Vec<Arc<Plan>>,
-    is_repeat: bool,
+    next: Option<NextFailure>,
     has_started_protection: bool,
-    stage: Stage,
-}
-
-#[derive(Default)]
-enum Stage {
-    #[default]
-    Idle,
-    /// With the number of plans whose repair has not been started.
-    Repairing {
-        next: NextFailure,
-        left: usize,
-        until: SimTime,
-    },
-    /// The next failure has become the trouble after the one with this number.
-    Done {
-        after: u64,
-    },
-    Impossible {
-        after: u64,
-        error: String,
-    },
+    /// Nothing is waited for after this instant.
+    until: SimTime,
 }
 
 /// What the lab has to do now.
@@ -88,111 +67,66 @@ pub(super) enum Step {
     Wait,
     Run(Script),
     Break(Box<Plan>),
-    GiveUp,
-}
-
-/// Whether a new failure would meet an earlier one. In a lesson, that may be what the story wants.
-pub(super) fn are_due(follower: &Follower, session: &Session) -> bool {
-    let is_open = follower.trouble().is_some_and(|it| it.is_learners && !it.watch.has_ended());
-    session.lesson().is_sandbox() && (is_open || !follower.repairs().broken().is_empty())
+    Idle,
 }
 
 impl Repairs {
-    pub(super) fn before(next: NextFailure, follower: &Follower, session: &Session) -> Self {
+    pub(super) fn before(next: NextFailure, live: &LiveRun, session: &Session) -> Self {
         // In a lesson, the story may want the other failures.
-        let mut plans = follower.repairs().broken().to_vec();
-        plans.retain(|it| session.lesson().is_sandbox() || it.failure.name == next.name);
-
-        let is_repeat = next.repeat.is_some();
-        let stage = Stage::Repairing {
-            next,
-            left: plans.len(),
-            until: session.present() + RECOVERY_TIME_MAX,
-        };
-        Self { plans, is_repeat, has_started_protection: false, stage }
+        let is_due =
+            |plan: &&Arc<Plan>| session.lesson().is_sandbox() || plan.failure.name == next.name;
+        let plans = live.broken().filter(is_due).cloned().collect();
+        let until = session.present() + RECOVERY_TIME_MAX;
+        Self { plans, next: Some(next), has_started_protection: false, until }
     }
 
     pub(super) fn is_under_way(&self) -> bool {
-        matches!(self.stage, Stage::Repairing { .. })
+        self.next.is_some()
     }
 
     /// The last failure is repaired first, since its repair brings back what was there before it.
-    pub(super) fn step(&mut self, follower: &Follower, session: &Session) -> Step {
-        let Stage::Repairing { next, left, until } = &mut self.stage else { return Step::GiveUp };
+    ///
+    /// # Errors
+    /// Why the next failure cannot be injected.
+    pub(super) fn step(&mut self, live: &LiveRun, session: &Session) -> Result<Step, String> {
+        let Some(next) = &mut self.next else { return Ok(Step::Idle) };
         let (cluster, now) = (session.cluster(), session.present());
-        if now < *until && (follower.repairs().is_running() || *left == 0 && is_troubled(cluster)) {
-            return Step::Wait;
+        self.plans.retain(|plan| live.broken().any(|broken| Arc::ptr_eq(broken, plan)));
+
+        let is_running =
+            live.last_repair().is_some_and(|item| item.standing() == Standing::Running);
+        if now < self.until && (is_running || self.plans.is_empty() && is_troubled(cluster)) {
+            return Ok(Step::Wait);
         }
-        if let Some(index) = left.checked_sub(1) {
-            (*left, *until) = (index, now + RECOVERY_TIME_MAX);
-            return Step::Run(follower.to_repair(&self.plans[index], cluster));
+        // kubectl cannot repair anything until the masters are back.
+        if let Some(place) = self
+            .plans
+            .iter()
+            .rposition(|plan| live.repairable().iter().any(|it| Arc::ptr_eq(it, plan)))
+        {
+            self.until = now + RECOVERY_TIME_MAX;
+            return Ok(Step::Run(live.to_repair(&self.plans.remove(place), cluster)));
+        }
+        if now < self.until && !self.plans.is_empty() {
+            return Ok(Step::Wait);
         }
 
-        let after = follower.trouble().map_or(0, |trouble| trouble.number);
-        let step = match follower.repairs().refusal().filter(|_| self.has_started_protection) {
-            Some(error) => Err(error.to_owned()),
+        let refusal = live.last_repair().and_then(|item| item.refusal.clone());
+        let step = match refusal.filter(|_| self.has_started_protection) {
+            Some(error) => Err(error),
             None => next.next_step(session).map_err(|error| error.to_string()),
         };
-        let (stage, step) = match step {
-            Ok(step @ Step::Run(_)) => {
-                (self.has_started_protection, *until) = (true, now + PROTECTION_TIME_MAX);
-                return step;
-            }
-            Ok(step) => (Stage::Done { after }, step),
-            Err(error) => (Stage::Impossible { after, error }, Step::GiveUp),
-        };
-        self.stage = stage;
+        if matches!(step, Ok(Step::Run(_))) {
+            (self.has_started_protection, self.until) = (true, now + PROTECTION_TIME_MAX);
+        } else {
+            self.next = None;
+        }
         step
-    }
-
-    /// Why the next failure could not be caused.
-    pub(super) fn refusal(&self) -> Option<&str> {
-        let Stage::Impossible { error, .. } = &self.stage else { return None };
-        Some(error)
-    }
-
-    /// What takes the place of the account until the next failure has begun.
-    pub(super) fn pane(&self, context: &Context<'_>, trouble: Option<&Trouble>) -> Option<Pane> {
-        let block = match &self.stage {
-            Stage::Repairing { .. } if self.is_repeat => {
-                LabBlock::say(context.text("lab-repeating"), Meaning::Busy)
-            }
-            Stage::Repairing { .. } => LabBlock::say(context.text("lab-repairing"), Meaning::Busy),
-            Stage::Impossible { after, error } if trouble.is_none_or(|it| it.number == *after) => {
-                let id = if self.has_started_protection {
-                    "lab-protection-refused"
-                } else {
-                    "lab-refused"
-                };
-                let text = context.sentence(id, &[("error", error)]);
-                LabBlock::say(text, Meaning::Bad)
-            }
-            _ => return None,
-        };
-        Some(Pane {
-            title: context.text("lab-what-happened"),
-            blocks: vec![block],
-            ..Pane::default()
-        })
-    }
-
-    /// Names what was repaired, above the account of the failure for which that was done.
-    pub(super) fn remark(
-        &self,
-        context: &Context<'_>,
-        trouble: Option<&Trouble>,
-    ) -> Option<LabBlock> {
-        let Stage::Done { after } = self.stage else { return None };
-        let is_next = trouble.is_some_and(|it| it.number == after + 1);
-        let titles = titles(context, &self.plans).filter(|_| is_next && !self.is_repeat)?;
-        Some(LabBlock::Remark {
-            text: context.sentence("lab-repaired-first", &[("titles", &titles)]),
-        })
     }
 }
 
 /// `None` if there are none.
-pub(super) fn titles(context: &Context<'_>, plans: &[Arc<Plan>]) -> Option<String> {
+pub(super) fn titles(context: &Context<'_>, plans: &[&Arc<Plan>]) -> Option<String> {
     let titles = plans.iter().map(|plan| words::title(context.locale, &plan.failure));
     (!plans.is_empty()).then(|| Vec::from_iter(titles).join("; "))
 }

@@ -1,8 +1,9 @@
 //! The runs of a failure side by side, and what has been changed between them.
 
-use podlab_lab::{Difference, Follower, Range, RunRow, RunTable};
+use podlab_lab::{Difference, LiveRun, Range, RunRow, RunTable, Runs};
 use podlab_model::ObjectKey;
 use podlab_scenario::failure::{Cost, Plan};
+use podlab_session::Cluster;
 
 use super::chart::{self, Bar, Chart};
 use super::report::Sentence;
@@ -15,9 +16,8 @@ const LAST_RUNS_MAX: usize = 5;
 
 /// `None` until the last failure has been run twice.
 #[must_use]
-pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart> {
-    let RunTable { cost, rows } =
-        follower.runs().table(&plan.failure.name).filter(|it| it.rows.len() > 1)?;
+pub fn chart(locale: &Locale, runs: &Runs, plan: &Plan) -> Option<Chart> {
+    let RunTable { cost, rows } = runs.table(&plan.failure.name).filter(|it| it.rows.len() > 1)?;
     let longest = rows.iter().map(|row| row.size).fold(1, u64::max);
 
     let shown = rows
@@ -53,8 +53,8 @@ pub fn chart(locale: &Locale, follower: &Follower, plan: &Plan) -> Option<Chart>
 }
 
 /// The last result of a failure, in a few words for the list.
-pub(super) fn last_result(locale: &Locale, follower: &Follower, failure: &str) -> Option<String> {
-    let RunTable { cost, rows } = follower.runs().table(failure)?;
+pub(super) fn last_result(locale: &Locale, runs: &Runs, failure: &str) -> Option<String> {
+    let RunTable { cost, rows } = runs.table(failure)?;
     let last = rows.last()?;
     Some(match last.outcome.requests_lost.own {
         _ if last.is_harmless => locale.text("lab-no-harm"),
@@ -64,12 +64,21 @@ pub(super) fn last_result(locale: &Locale, follower: &Follower, failure: &str) -
     })
 }
 
+/// What the user has changed since the last run, and how to try it.
+pub(crate) fn edits(locale: &Locale, live: &LiveRun, cluster: &Cluster) -> Option<String> {
+    let is_running = live.last_failure().is_none_or(|item| !item.is_over())
+        || live.last_repair().is_some_and(|item| !item.is_final());
+    let plan = live.runs().last_plan().filter(|_| !is_running)?;
+    let changes = differences(locale, &live.runs().edits(cluster), plan);
+    (!changes.is_empty()).then(|| locale.sentence("lab-edited", &[("changes", &changes)]))
+}
+
 fn figure(locale: &Locale, cost: Cost, row: &RunRow) -> String {
     chart::figure(locale, cost, Range { least: row.size, most: row.size }, &row.outcome)
 }
 
 /// `readinessProbe, db replicas: 2`. The workload that the failure hits is not named.
-pub(super) fn differences(locale: &Locale, all: &[Difference], plan: &Plan) -> String {
+pub(crate) fn differences(locale: &Locale, all: &[Difference], plan: &Plan) -> String {
     let of = |object: &ObjectKey, text: &str| match plan.site.focus() {
         Some(focus) if focus == *object => text.to_owned(),
         _ => format!("{object} {text}"),

@@ -4,7 +4,7 @@ use podlab_lab::{Fact, LabError, saved_steps, variant};
 use podlab_session::past::Past;
 
 use super::chart::Chart;
-use super::{draft, programme, report_file};
+use super::{draft, report_file};
 use crate::locale::Locale;
 use crate::state::active_session::ActiveSession;
 
@@ -19,13 +19,13 @@ pub enum Saved {
 impl Saved {
     /// The names to try in turn. `None` if nothing has happened that could be saved.
     pub fn names(self, active: &ActiveSession) -> Option<impl Iterator<Item = String>> {
-        let stem = match programme::shown(active) {
+        let stem = match active.view.lab.programme() {
             _ if self == Self::Steps => {
-                active.view.lab.monitor.steps().first()?;
+                active.view.lab.live.actions().next()?;
                 active.session.scenario().name()
             }
             Some(programme) => programme.scenario.name(),
-            None => &active.view.lab.follower.runs().last_plan()?.failure.name,
+            None => &active.view.lab.live.runs().last_plan()?.failure.name,
         };
         // The name comes from a file, and must not lead into another folder.
         let stem = stem.replace(|it: char| !it.is_alphanumeric(), "-");
@@ -43,15 +43,11 @@ impl Saved {
         file: &str,
         locale: &Locale,
     ) -> Result<Option<String>, LabError> {
-        let (session, runs) = (&active.session, active.view.lab.follower.runs());
+        let (session, runs) = (&active.session, active.view.lab.live.runs());
         match self {
             Self::Report => Ok(report(active, locale)),
-            Self::Steps => {
-                let (steps, name) =
-                    (active.view.lab.monitor.steps(), file.trim_end_matches(".yaml"));
-                saved_steps::write(session, steps, name).map(Some)
-            }
-            Self::Experiment if programme::shown(active).is_some() => {
+            Self::Steps => saved_steps::write(session, file.trim_end_matches(".yaml")).map(Some),
+            Self::Experiment if active.view.lab.programme().is_some() => {
                 Ok(Some(draft::text(session)))
             }
             Self::Experiment => {
@@ -71,7 +67,7 @@ impl Saved {
 }
 
 fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
-    let page = if let Some(played) = programme::shown(active) {
+    let page = if let Some(played) = active.view.lab.programme() {
         let start = Past::at_arrival(&active.session);
         let variants = active.view.dashboard.fixes.variants();
         let mut page = played
@@ -80,10 +76,11 @@ fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
         report_file::write_source(played, &mut page);
         page
     } else {
-        let trouble = active.view.lab.follower.trouble()?;
-        let (watch, plan) = (&trouble.watch, trouble.watch.plan.as_ref()?);
-        let compared = Chart::new(locale, plan, &trouble.comparison.clone()?.finish());
-        report_file::of_failure(locale, plan, watch.account()?, watch.recording()?, &compared)
+        let (lab, live) = (&active.view.lab, &active.view.lab.live);
+        let item = live.last_failure().filter(|item| item.is_over())?;
+        let comparison = lab.fix_tests.finished(live, active.session.scenario())?;
+        let compared = Chart::new(locale, item.plan()?, &comparison);
+        report_file::of_failure(locale, item.plan()?, item.account()?, live.recording()?, &compared)
     };
     Some(page.into_file(None))
 }
@@ -91,7 +88,7 @@ fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
 /// Whether the learner has changed the cluster of an experiment, which its file does not tell.
 #[must_use]
 pub fn has_typed_changes(active: &ActiveSession) -> bool {
-    programme::shown(active).is_some_and(|played| {
+    active.view.lab.programme().is_some_and(|played| {
         played.recording().lines.iter().any(|line| matches!(line.fact, Fact::Command { .. }))
     })
 }

@@ -6,9 +6,7 @@ use podlab_classroom::answers::{Effect, Hindrance};
 use podlab_classroom::failures::Deed;
 use podlab_cluster::{Fault, Input};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{
-    Account, Follower, LabError, LiveProgramme, Monitor, Programme, Trouble, variant,
-};
+use podlab_lab::{Comparison, Coverage, Item, LabError, LiveRun, Programme, Review, variant};
 use podlab_scenario::experiment::{has_results, is_stepless};
 use podlab_scenario::failure::{
     self, Failure, Plan, PlanError, Progress, Protection, Script, Starter,
@@ -20,10 +18,12 @@ use podlab_session::{Session, teacher};
 use super::board::{BoardCommand, BoardView};
 use super::dial::Dial;
 use super::draft::Draft;
+use super::fix_tests::FixTests;
 pub use super::repairs::NextFailure;
 use super::repairs::{Repairs, Step};
 use super::saving::Saved;
 use super::words;
+use crate::background::{Task, Work};
 use crate::guidance::timed_event;
 use crate::locale::{Locale, LocaleExt};
 
@@ -39,25 +39,43 @@ const SCRIPT_WAIT_MAX: SimDuration = SimDuration::from_millis(500);
 
 #[derive(Default)]
 pub struct Lab {
-    pub follower: Follower,
-    /// It records only sandboxes, experiments and the steps that release a failure.
-    pub monitor: Monitor,
+    /// The one observer of the session's cluster.
+    pub live: LiveRun,
+    /// Waits for the replays that separate overlapping actions.
+    review: Option<Task<Review>>,
+    pub fix_tests: FixTests,
+    /// Whether the timeline is of interest now. That of a lesson is only during some steps.
+    shows_timeline: bool,
     pub shown: Option<Shown>,
     /// The protection whose change is shown.
     pub protection: Option<Dial>,
-    programme: Option<LiveProgramme>,
     /// Whether the end of the programme has been shown.
     has_ended: bool,
     pub draft: Draft,
-    /// The entry of the programme whose account is shown; the latest when `None`.
-    pub chosen_entry: Option<usize>,
-    /// Whether the account of a failure that the learner has caused covers the programme.
-    pub shows_own_failure: bool,
+    /// The index of the history row whose result is shown; the latest when `None`.
+    pub chosen_row: Option<usize>,
     pub board: BoardView,
     pub(super) repairs: Repairs,
-    /// The number of the last trouble whose account has opened by itself.
-    announced: u64,
+    /// When the last failure began for which the history has opened by itself.
+    announced: Option<SimTime>,
     skip: Option<Skip>,
+    /// When the repairs and the fix began that are being skipped.
+    skipped_from: Option<SimTime>,
+    notice: Option<Notice>,
+}
+
+/// Something that the user has to be told once.
+pub enum Notice {
+    /// This much time has passed at once, before a failure was injected.
+    Skipped(SimDuration),
+    /// The failure could not be injected, for this reason.
+    Refused(String),
+}
+
+impl Work for Review {
+    fn advance(&mut self) -> bool {
+        Self::advance(self, SIGNALS_PER_FRAME)
+    }
 }
 
 /// The pane that is in the place of the story.
@@ -74,9 +92,9 @@ enum Skip {
     Preparation,
     /// Until the programme is longer than this.
     InProgramme(usize),
-    /// Until the monitor has recorded more lines than this, or until this instant.
+    /// Until the recording has more lines than this, or until this instant.
     ToEvent(usize, SimTime),
-    /// Until the account has more sentences than this.
+    /// Until the recording has more lines than this, or every action has its result.
     ToNews(usize),
     /// A moment is told whole once its second is over.
     Until(SimTime),
@@ -86,8 +104,8 @@ pub enum LabCommand {
     /// Causes a failure in the cluster as it is.
     Break(Box<Plan>),
     RepairAndBreak(NextFailure),
-    /// Unfolds the account of this entry of the programme.
-    ChooseEntry(usize),
+    /// Shows the result of the history row with this index.
+    ChooseRow(usize),
     Board(BoardCommand),
     Repair(Arc<Plan>),
     /// Runs a script that is not a failure, such as one that scales a workload.
@@ -95,7 +113,7 @@ pub enum LabCommand {
     /// Makes the spare node with this name join the cluster.
     AddNode(String),
     Skip,
-    /// Skips ahead to the next event that the monitor records.
+    /// Skips ahead to the next event that is recorded.
     SkipToEvent,
     /// Ends the look at a moment, which has paused time.
     ReturnToPresent,
@@ -117,45 +135,15 @@ pub enum LabCommand {
     Edit,
     /// Opens the version of the experiment that was edited in the app before its file changed.
     RestoreEdits,
-    ShowAccount,
+    ShowHistory,
 }
 
 impl Lab {
-    /// After a replay, the account of the last failure opens by itself, and that of a command does not.
-    pub(crate) fn resumed(follower: Follower, monitor: Monitor) -> Self {
-        let announced = follower.trouble().filter(|it| !it.is_learners).map_or(0, |it| it.number);
-        Self { follower, monitor, announced, ..Self::default() }
-    }
-
     /// To be called whenever the session has changed.
     pub fn follow(&mut self, session: &Session) {
-        self.follow_failures(session);
-
-        let is_explored = explored_at(session.present_lesson()).is_some();
-        if has_results(session.scenario()) && !is_explored || timed_event::is_recorded(session) {
-            let new = || LiveProgramme::of(session);
-            self.programme.get_or_insert_with(new).follow(session);
-        } else {
-            self.programme = None;
-        }
-    }
-
-    fn follow_failures(&mut self, session: &Session) {
-        self.follower.follow(session);
-        self.record(session);
-    }
-
-    fn record(&mut self, session: &Session) {
-        if is_recorded(session) {
-            self.monitor.follow(session);
-        } else if self.monitor.recording().is_some() && !session.is_in_the_past() {
-            self.monitor = Monitor::default();
-        }
-    }
-
-    /// How much time may pass until the next call of [`Self::follow`].
-    fn interval(&self) -> Option<SimDuration> {
-        self.follower.interval().into_iter().chain(self.monitor.interval()).min()
+        let coverage = coverage(session);
+        self.shows_timeline = coverage == Coverage::Timeline;
+        self.live.follow(session, coverage);
     }
 
     /// The lab for a new run of the experiment. That of a changed file hurries to its result.
@@ -195,19 +183,20 @@ impl Lab {
     /// The results of the timeline, also in a lesson.
     #[must_use]
     pub fn timeline(&self) -> Option<&Programme> {
-        self.programme.as_ref().map(|live| &live.programme)
+        self.live.timeline().filter(|_| self.shows_timeline)
     }
 
+    /// The latest failure that the user has injected.
     #[must_use]
     pub fn plan(&self) -> Option<&Arc<Plan>> {
-        self.follower.trouble()?.watch.plan.as_ref()
+        self.live.runs().last_plan()
     }
 
     /// The plan that undoes the present failure.
     #[must_use]
     pub fn undoable(&self) -> Option<&Arc<Plan>> {
         let plan = self.plan()?;
-        self.follower.repairs().broken().iter().find(|broken| broken.is_like(plan))
+        self.live.broken().rfind(|broken| broken.is_like(plan))
     }
 
     #[must_use]
@@ -215,16 +204,22 @@ impl Lab {
         self.protection.as_ref().map(|dial| &dial.protection)
     }
 
+    /// The tests of the latest failure's fixes, once they have started.
+    #[must_use]
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.fix_tests.comparison(&self.live)
+    }
+
     fn dial(&self, index: usize) -> Option<Dial> {
-        let comparison = self.follower.trouble()?.comparison.as_ref()?;
-        Some(Dial::new(index, &comparison.alternatives.get(index)?.protection, self.plan()?))
+        let plan = self.plan()?;
+        Some(Dial::new(index, plan.failure.protections.get(index)?, plan))
     }
 
     /// The last run again, with the chosen protection unless that is another number of masters.
     fn again(&self, session: &Session, protection: Option<&Protection>) -> Option<NextFailure> {
-        let plan = self.follower.runs().last_plan()?;
+        let plan = self.plan()?;
         Some(NextFailure {
-            repeat: self.follower.to_repeat(session.cluster()),
+            repeat: self.live.to_repeat(session.cluster()),
             protection: protection.filter(|it| it.masters.is_none()).cloned().map(Box::new),
             ..NextFailure::named(&plan.failure.name, variant::target_to_repeat(plan))
         })
@@ -240,7 +235,7 @@ impl Lab {
         session: &Session,
         masters: u32,
     ) -> Result<Option<(Session, Self)>, LabError> {
-        let runs = self.follower.runs();
+        let runs = self.live.runs();
         let Some((before, next)) = runs.before_last().zip(self.again(session, None)) else {
             return Ok(None);
         };
@@ -249,7 +244,7 @@ impl Lab {
         let mut new = new.map_err(|error| LabError::Refused(error.to_string()))?;
         new.pace_mut().set_speed(session.pace().speed());
 
-        let mut lab = Self { follower: Follower::after(runs.clone()), ..Self::default() };
+        let mut lab = Self { live: LiveRun::after(runs.clone()), ..Self::default() };
         lab.execute(&mut new, LabCommand::RepairAndBreak(next));
         Ok(Some((new, lab)))
     }
@@ -265,33 +260,29 @@ impl Lab {
         self.repairs.is_under_way()
     }
 
-    /// Why the failure could not be injected again.
-    pub(crate) fn refusal(&self) -> Option<&str> {
-        self.repairs.refusal()
+    pub fn take_notice(&mut self) -> Option<Notice> {
+        self.notice.take()
     }
 
     /// Stops skipping and repairing, because the history has been rewound.
     pub fn cancel(&mut self) {
         (self.skip, self.repairs, self.protection) = (None, Repairs::default(), None);
+        (self.skipped_from, self.chosen_row) = (None, None);
     }
 
-    /// Whether the account should open by itself now. It does so once for each failure that the
-    /// learner has named, and in a sandbox for any command that has disturbed something.
-    pub fn take_announcement(&mut self, session: &Session) -> bool {
-        if self.board.take_announcement(session) {
-            return true;
+    /// Whether a failure has been injected since the last call.
+    pub fn take_new_failure(&mut self) -> bool {
+        let at = self.live.last_failure().map(|item| self.live.time_of(item));
+        let is_new = std::mem::replace(&mut self.announced, at) < at;
+        if is_new {
+            (self.board.is_shown, self.chosen_row) = (false, None);
         }
-        let Some(trouble) = self.follower.trouble().filter(|it| it.number > self.announced) else {
-            return false;
-        };
-        let is_due = is_of_interest(trouble, session);
-        if is_due {
-            self.announced = trouble.number;
-            self.board.is_shown = false;
-            self.protection = None;
-            self.shows_own_failure = true;
-        }
-        is_due
+        is_new
+    }
+
+    /// Whether a check of the challenge has been asked for since the last call.
+    pub fn take_new_check(&mut self, session: &Session) -> bool {
+        self.board.take_announcement(session)
     }
 
     pub fn execute(&mut self, session: &mut Session, command: LabCommand) {
@@ -304,23 +295,23 @@ impl Lab {
             }
             LabCommand::RepairAndBreak(next) => {
                 session.look_at_present();
-                self.repairs = Repairs::before(next, &self.follower, session);
+                self.repairs = Repairs::before(next, &self.live, session);
                 self.protection = None;
-                self.shows_own_failure = true;
+                self.skipped_from = Some(session.present());
                 self.skip = Some(Skip::Repairs);
             }
-            LabCommand::ChooseEntry(index) => self.chosen_entry = Some(index),
+            LabCommand::ChooseRow(index) => self.chosen_row = Some(index),
             LabCommand::Repair(plan) => {
                 session.look_at_present();
                 self.repairs = Repairs::default();
-                self.start(session, self.follower.to_repair(&plan, session.cluster()));
+                self.run_briefly(session, self.live.to_repair(&plan, session.cluster()));
             }
             LabCommand::Run(script) => {
                 self.repairs = Repairs::default();
                 self.run_briefly(session, script);
             }
             LabCommand::AddNode(node) => {
-                session.look_at_present();
+                self.expect_order(session);
                 session.submit(Input::Fault(Fault::NodeUp { node }));
                 session.pace_mut().resume();
                 self.follow(session);
@@ -328,10 +319,10 @@ impl Lab {
             }
             LabCommand::Skip => {
                 session.look_at_present();
-                self.chosen_entry = None;
-                self.skip = Some(match self.programme().filter(|_| !self.shows_own_failure) {
+                self.chosen_row = None;
+                self.skip = Some(match self.programme().filter(|programme| !programme.is_over()) {
                     Some(programme) => Skip::InProgramme(programme.length()),
-                    None => Skip::ToNews(self.follower.account().map_or(0, Account::length)),
+                    None => Skip::ToNews(self.event_count()),
                 });
             }
             LabCommand::SkipToEvent => {
@@ -340,10 +331,6 @@ impl Lab {
                     Some(Skip::ToEvent(self.event_count(), session.present() + EVENT_WAIT_MAX));
             }
             LabCommand::ShowProtection(index) => {
-                // The refusal of an earlier change would otherwise go on covering the chart.
-                if self.repairs.refusal().is_some() {
-                    self.repairs = Repairs::default();
-                }
                 let was_shown = self.protection.as_ref().is_some_and(|it| it.index == index);
                 self.protection = self.dial(index).filter(|_| !was_shown);
             }
@@ -369,9 +356,7 @@ impl Lab {
                 session.look_at_present();
                 session.pace_mut().resume();
             }
-            LabCommand::ShowAccount => {
-                self.shows_own_failure = self.follower.trouble().is_some_and(|it| it.is_learners);
-            }
+            LabCommand::ShowHistory => self.chosen_row = None,
         }
     }
 
@@ -384,21 +369,19 @@ impl Lab {
     }
 
     fn cause(&mut self, session: &mut Session, plan: &Plan) {
-        session.look_at_present();
-        self.follower.expect_failure(session);
         self.start(session, Script::to_break(plan));
-        self.shows_own_failure = true;
+        self.skipped_from.get_or_insert(session.present());
         self.skip = Some(Skip::Preparation);
     }
 
-    /// To be called before an order of a class's teacher is carried out. Returns an instant that no
-    /// other order has, by which its account is found.
+    /// To be called before a script or a fault is submitted, such as on the order of a teacher. Returns
+    /// an instant that no other order has, by which its account is found.
     pub fn expect_order(&mut self, session: &mut Session) -> SimTime {
         session.look_at_present();
         // A script that was started in this same instant has to have taken its number. And a seat
         // whose clock stands still would upload no answer.
         session.run_for(SimDuration::from_micros(1));
-        self.follower.expect_failure(session);
+        self.live.expect_action(session, coverage(session));
         session.present()
     }
 
@@ -433,27 +416,24 @@ impl Lab {
                 (Script::to_break(&plan), Effect::Happened(None), tell(id, failure))
             }
             Deed::RepairLast => {
-                self.follower.recall_broken(session);
-                let Some(plan) = self.follower.repairs().broken().last() else {
+                let Some(plan) = self.live.broken().next_back() else {
                     return (Effect::Impossible(Hindrance::NothingToRepair), None);
                 };
                 let text = tell("class-failure-repaired", &plan.failure);
-                (self.follower.to_repair(plan, session.cluster()), Effect::Repairing, text)
+                (self.live.to_repair(plan, session.cluster()), Effect::Repairing, text)
             }
         };
 
         teacher::run_teachers_script(session, script);
-        self.follower.follow(session);
+        self.follow(session);
         (effect, Some(text))
     }
 
     fn start(&mut self, session: &mut Session, script: Script) {
-        session.look_at_present();
-        // A script that was started in this same instant has to have taken its number.
-        session.run_for(SimDuration::from_micros(1));
+        self.expect_order(session);
         session.submit(script.into_input(session.cluster(), Starter::Learner));
         session.pace_mut().resume();
-        self.follow_failures(session);
+        self.follow(session);
         self.protection = None;
     }
 
@@ -472,92 +452,115 @@ impl Lab {
         }
     }
 
-    /// Lets time pass. At a high speed that is done in slices, so that an account misses nothing.
+    /// Lets time pass at the session's pace, and returns whether anything has happened.
     pub(crate) fn tick(&mut self, session: &mut Session, wall_micros: u64) -> bool {
-        let mut left = wall_micros;
-        let mut has_happened = false;
-        loop {
-            let speed = session.pace().speed().max(1);
-            let slice = self
-                .interval()
-                .map_or(left, |it| (it.as_micros() * 1_000 / speed).max(1).min(left));
-            has_happened |= session.tick(slice);
+        let (span, steps) = (session.pace_mut().advance(wall_micros), session.cluster().steps());
+        if session.is_in_the_past() {
+            return false;
+        }
+        self.run_for(session, span);
+        session.cluster().steps() != steps
+    }
+
+    /// Lets a span pass at once. The session stops wherever the observer wants to look.
+    pub fn run_for(&mut self, session: &mut Session, span: SimDuration) {
+        let end = session.present() + span;
+        session.look_at_present();
+        self.follow(session);
+        while session.present() < end {
+            let next = self.live.next_observation().filter(|at| *at > session.present());
+            session.run_until(next.map_or(end, |at| at.min(end)));
             self.follow(session);
-            left -= slice;
-            if left == 0 {
-                return has_happened;
+        }
+    }
+
+    /// Whether [`Self::measure`] has something to do.
+    #[must_use]
+    pub fn is_measuring(&self, tests_fixes: bool) -> bool {
+        self.live.has_review() || tests_fixes && self.fix_tests.is_incomplete(&self.live)
+    }
+
+    /// Continues the replays, or else the tests of the fixes. Returns whether a result has arrived.
+    pub fn measure(&mut self, session: &Session, tests_fixes: bool) -> bool {
+        let has_reviewed = self.review();
+        has_reviewed | (tests_fixes && self.fix_tests.work(&self.live, session.scenario()))
+    }
+
+    fn review(&mut self) -> bool {
+        if let Some(review) = self.live.take_review() {
+            self.review = Some(Task::start(review));
+        }
+        let Some(review) = self.review.as_mut().and_then(Task::poll) else { return false };
+        self.review = None;
+        self.live.adopt(review);
+        true
+    }
+
+    /// Brings every figure up to the present, for a front end that has no frames to wait between.
+    pub fn finish_measuring(&mut self, session: &Session) {
+        self.follow(session);
+        while self.live.has_review() {
+            if self.review() {
+                self.follow(session);
             }
         }
     }
 
-    /// Lets a span pass at once, likewise in slices while an account is open.
-    pub fn run_for(&mut self, session: &mut Session, span: SimDuration) {
-        let mut left = span;
-        while let Some(slice) = self.interval().filter(|slice| *slice < left) {
-            session.run_for(slice);
-            self.follow_failures(session);
-            left = left.saturating_sub(slice);
-        }
-        session.run_for(left);
-        self.record(session);
-    }
-
-    #[must_use]
-    pub fn has_work(&self) -> bool {
-        let comparison = self.follower.trouble().and_then(|it| it.comparison.as_ref());
-        self.skip.is_some()
-            || self.shown == Some(Shown::Account) && comparison.is_some_and(|it| !it.is_complete())
-    }
-
-    /// Does the part of a skip or a comparison that fits between two frames.
+    /// Does the part of a skip that fits between two frames.
     pub fn work(&mut self, session: &mut Session) {
-        if self.skip.is_none() {
-            return self.follower.compare(SIGNALS_PER_FRAME);
-        }
-
         let last_signal = session.cluster().steps() + SIGNALS_PER_FRAME;
         while session.cluster().steps() < last_signal {
             if matches!(self.skip, Some(Skip::Repairs)) {
                 self.go_on_repairing(session);
             }
+            self.skip = self.rest_of_skip(session);
+            if self.skip.is_none() {
+                return self.note_skipped_time(session);
+            }
 
-            let (account, programme) = (self.follower.account(), self.programme());
-            let end_of_moment = Some(Skip::Until(session.present() + SimDuration::from_secs(1)));
-            self.skip = match self.skip {
-                _ if session.is_in_the_past() => None,
-                Some(Skip::Preparation) if account.is_some() => None,
-                Some(Skip::Until(at)) if session.present() >= at => None,
-                Some(Skip::ToNews(known)) if account.is_some_and(|it| it.length() > known) => {
-                    end_of_moment
-                }
-                Some(Skip::ToEvent(known, end))
-                    if self.event_count() > known || session.present() >= end =>
-                {
-                    None
-                }
-                Some(Skip::InProgramme(_)) if programme.is_none_or(Programme::is_over) => None,
-                Some(Skip::InProgramme(known))
-                    if programme.is_some_and(|it| it.length() > known) =>
-                {
-                    end_of_moment
-                }
-                skip => skip,
-            };
+            let next = self.live.next_observation().map(|at| at.since(session.present()));
+            self.run_for(
+                session,
+                next.filter(|span| *span > SimDuration::ZERO).unwrap_or(SKIP_STEP),
+            );
+            // Whether an action is over may depend on a replay.
+            self.review();
+        }
+    }
 
-            let interval = match self.skip {
-                None => None,
-                Some(Skip::Preparation | Skip::ToNews(_)) => self.follower.interval(),
-                Some(Skip::Until(_)) if self.programme().is_none() => self.follower.interval(),
-                Some(_) => self.interval().or(Some(SKIP_STEP)),
-            };
-            let Some(interval) = interval else { return self.skip = None };
-            session.run_for(interval);
-            self.follow(session);
+    fn rest_of_skip(&self, session: &Session) -> Option<Skip> {
+        let (now, programme) = (session.present(), self.programme());
+        let end_of_moment = Some(Skip::Until(now + SimDuration::from_secs(1)));
+        match self.skip? {
+            _ if session.is_in_the_past() => None,
+            Skip::Preparation if !self.live.last_failure().is_some_and(Item::is_preparing) => None,
+            Skip::Until(at) if now >= at => None,
+            Skip::ToNews(_) if !self.awaits_result() => None,
+            Skip::ToNews(known) if self.event_count() > known => end_of_moment,
+            Skip::ToEvent(known, end) if self.event_count() > known || now >= end => None,
+            Skip::InProgramme(_) if programme.is_none_or(Programme::is_over) => None,
+            Skip::InProgramme(known) if programme.is_some_and(|it| it.length() > known) => {
+                end_of_moment
+            }
+            skip => Some(skip),
+        }
+    }
+
+    /// Whether an action has neither recovered nor turned out to last.
+    #[must_use]
+    pub fn awaits_result(&self) -> bool {
+        self.live.actions().any(|item| !item.is_final() && !item.is_over())
+    }
+
+    fn note_skipped_time(&mut self, session: &Session) {
+        let skipped = self.skipped_from.take().map(|from| session.present().since(from));
+        if let Some(span) = skipped.filter(|span| *span >= SKIP_STEP) {
+            self.notice.get_or_insert(Notice::Skipped(span));
         }
     }
 
     fn event_count(&self) -> usize {
-        self.monitor.recording().map_or(0, |recording| recording.lines.len())
+        self.live.recording().map_or(0, |recording| recording.lines.len())
     }
 
     fn go_on_repairing(&mut self, session: &mut Session) {
@@ -565,23 +568,23 @@ impl Lab {
             return self.repairs = Repairs::default();
         }
 
-        match self.repairs.step(&self.follower, session) {
-            Step::Wait => {}
-            Step::Run(script) => self.start(session, script),
-            Step::Break(plan) => self.cause(session, &plan),
-            Step::GiveUp => self.skip = None,
+        match self.repairs.step(&self.live, session) {
+            Ok(Step::Wait) => {}
+            Ok(Step::Run(script)) => self.start(session, script),
+            Ok(Step::Break(plan)) => self.cause(session, &plan),
+            Ok(Step::Idle) => self.skip = None,
+            Err(error) => (self.skip, self.notice) = (None, Some(Notice::Refused(error))),
         }
     }
 }
 
-/// Whether the [`Monitor`] follows the session.
-pub(crate) fn is_recorded(session: &Session) -> bool {
-    session.lesson().is_sandbox() || timed_event::is_recorded(session)
-}
-
-pub(super) fn is_of_interest(trouble: &Trouble, session: &Session) -> bool {
-    let is_disturbance = trouble.watch.account().is_some_and(|it| it.is_disturbance);
-    // The programme of an experiment tells of its own failures.
-    let is_free = session.lesson().is_sandbox() && !is_stepless(session.scenario());
-    trouble.is_learners || is_free && is_disturbance
+pub(crate) fn coverage(session: &Session) -> Coverage {
+    let is_explored = explored_at(session.present_lesson()).is_some();
+    if has_results(session.scenario()) && !is_explored || timed_event::is_recorded(session) {
+        Coverage::Timeline
+    } else if session.present_lesson().is_sandbox() {
+        Coverage::Everything
+    } else {
+        Coverage::Actions
+    }
 }

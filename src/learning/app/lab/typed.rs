@@ -3,14 +3,15 @@
 use super::saving::Saved;
 use super::state::{Lab, LabCommand};
 use crate::context::Context;
+use crate::guidance::secrets::hides_results;
 
 /// What a line asks of the lab, in order. Without a failure or an experiment, every line is the shell's.
 #[must_use]
 pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>> {
-    let active = context.active.filter(|it| !super::account::is_secret(&it.session))?;
+    let active = context.active.filter(|it| !hides_results(&it.session))?;
     let lab: &Lab = &active.view.lab;
     if lab.programme().is_none() {
-        lab.follower.runs().last_plan()?;
+        lab.plan()?;
     }
 
     let choose = |number: &str, value| {
@@ -19,9 +20,7 @@ pub fn commands_in(context: &Context<'_>, line: &str) -> Option<Vec<LabCommand>>
     };
     match Vec::from_iter(line.split_whitespace())[..] {
         ["again"] => Some(vec![LabCommand::RunAgain]),
-        ["repair"] => {
-            Some(vec![LabCommand::Repair(lab.follower.repairs().broken().last()?.clone())])
-        }
+        ["repair"] => Some(vec![LabCommand::Repair(lab.live.broken().next_back()?.clone())]),
         ["save"] => Some(vec![LabCommand::Save(Saved::Experiment)]),
         ["report"] => Some(vec![LabCommand::Save(Saved::Report)]),
         ["edit"] if lab.programme().is_some() => Some(vec![LabCommand::Edit]),

@@ -28,6 +28,7 @@ const LOSS_PERCENT: u32 = 30;
 const SMALL_MTU: u32 = 1_400;
 
 /// An entry of the palette.
+#[derive(Clone)]
 pub struct FaultOption {
     pub fault: Fault,
     pub target: String,
@@ -77,6 +78,13 @@ impl FaultRow {
             }
         }
         rows
+    }
+
+    /// Its options that concern this name.
+    pub(crate) fn about(&self, name: &str) -> Option<Self> {
+        let all = [&self.first].into_iter().chain(&self.others);
+        let mut own = all.filter(|option| option.is_about(name)).cloned();
+        Some(Self { first: own.next()?, others: own.collect() })
     }
 
     #[must_use]

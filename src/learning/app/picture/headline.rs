@@ -4,8 +4,9 @@ use podlab_picture::claim::DiskFault;
 use podlab_picture::client::Loss;
 use podlab_picture::echo::{Echo, Journey};
 use podlab_picture::lane::Power;
-use podlab_picture::news::{Extent, Headline};
+use podlab_picture::news::Headline;
 use podlab_picture::obstacle::{LookupFault, Obstacle};
+use podlab_picture::problem::{Extent, Problem};
 use podlab_picture::{Id, Picture};
 use podlab_session::ComponentName;
 
@@ -41,14 +42,18 @@ pub fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
 /// A shorter fact, for those that have a reason behind them.
 fn terse(what: &Headline, picture: &Picture, look: &Look<'_>) -> Option<String> {
     let (text, name) = match what {
-        Headline::Losing { client, extent: Extent::All, .. } => {
+        Headline::Problem(Problem::Losing { client, extent: Extent::All, .. }) => {
             ("news-terse-all", client.to_string())
         }
-        Headline::Losing { client, .. } => ("news-terse-some", client.to_string()),
-        Headline::NoDisk { pod, .. } => {
+        Headline::Problem(Problem::Losing { client, .. }) => {
+            ("news-terse-some", client.to_string())
+        }
+        Headline::Problem(Problem::NoDisk { pod, .. }) => {
             ("news-terse-pod", name_of(pod, picture, look, Names::Short))
         }
-        Headline::Denied { workload, .. } => ("news-terse-denied", workload.name.to_string()),
+        Headline::Problem(Problem::Denied { workload, .. }) => {
+            ("news-terse-denied", workload.name.to_string())
+        }
         Headline::Echo(Echo::Request(Journey { pod: Some(pod), .. })) => {
             ("news-request-to", name_of(pod, picture, look, Names::Short))
         }
@@ -91,11 +96,11 @@ fn sentence(
             let fate = picture.journey().map(|journey| echo::fate(look, journey.fate));
             (echo::sentence(look, it, name), Ink::Yours, fate.unwrap_or_default())
         }
-        Headline::NoQuorum(quorum) => {
+        Headline::Problem(Problem::NoQuorum(quorum)) => {
             let values = [("up", quorum.connected.into()), ("needed", quorum.needed.into())];
             (look.word("news-no-quorum"), Ink::Alarm, look.locale.with("news-members", &values))
         }
-        Headline::Idle(part) => {
+        Headline::Problem(Problem::Idle(part)) => {
             let (fact, more) = match part {
                 ComponentName::KubeApiserver => ("news-no-api", "news-no-api-more"),
                 ComponentName::Etcd => ("news-no-leader", "news-no-leader-more"),
@@ -104,7 +109,7 @@ fn sentence(
             };
             (look.word(fact), Ink::Busy, look.word(more))
         }
-        Headline::Ailing { part, machine, ailment } => {
+        Headline::Problem(Problem::Ailing { part, machine, ailment }) => {
             let (part, what) = (
                 control_plane::part_name(look, *part),
                 look.word(control_plane::ailment_text(*ailment)),
@@ -112,7 +117,7 @@ fn sentence(
             let values = [("name", &*part), ("node", machine), ("what", &what)];
             (look.with("news-ailing", &values), Ink::Alarm, String::new())
         }
-        Headline::Losing { client, extent, loss, obstacle } => {
+        Headline::Problem(Problem::Losing { client, extent, loss, obstacle }) => {
             let fact = match *extent {
                 Extent::All => look.with("news-losing-all", &[("name", client)]),
                 Extent::Some => look.with("news-losing-some", &[("name", client)]),
@@ -124,55 +129,57 @@ fn sentence(
             let more = loss.map(|loss| reason(look, loss, obstacle.as_ref()));
             (fact, Ink::Alarm, more.unwrap_or_default())
         }
-        Headline::Forbidden { subject, forbidden } => {
+        Headline::Problem(Problem::Forbidden { subject, forbidden }) => {
             let values = [("name", subject.name()), ("refusal", &look.may_not(forbidden))];
             (look.with("news-forbidden", &values), Ink::Alarm, String::new())
         }
-        Headline::NoDisk { pod, fault: DiskFault::HeldBy(node) } => {
+        Headline::Problem(Problem::NoDisk { pod, fault: DiskFault::HeldBy(node) }) => {
             (about("news-cannot-start", pod), Ink::Alarm, look.with("news-held", &[("node", node)]))
         }
-        Headline::NoDisk { pod, fault: DiskFault::Full } => {
+        Headline::Problem(Problem::NoDisk { pod, fault: DiskFault::Full }) => {
             (about("news-disk-full", pod), Ink::Alarm, String::new())
         }
-        Headline::NoDisk { pod, fault } => {
+        Headline::Problem(Problem::NoDisk { pod, fault }) => {
             let reason = look.with("news-reason", &[("reason", &look.disk_fault(fault))]);
             (about("news-cannot-start", pod), Ink::Alarm, reason)
         }
-        Headline::Unnoticed { node, power } => {
+        Headline::Problem(Problem::Unnoticed { node, power }) => {
             let text = if *power == Power::Off { "news-off" } else { "news-cut-off" };
             (about(text, node), Ink::Alarm, look.word("news-unnoticed"))
         }
-        Headline::NodeNotReady { node, pods } => (
+        Headline::Problem(Problem::NodeNotReady { node, pods }) => (
             about("news-not-ready", node),
             Ink::Alarm,
             look.counted("news-in-doubt", (*pods).into()),
         ),
-        Headline::Denied { workload, denial } => {
+        Headline::Problem(Problem::Denied { workload, denial }) => {
             let reason = look.with("news-reason", &[("reason", &look.denial(*denial))]);
             (about("news-denied", workload), Ink::Alarm, reason)
         }
-        Headline::Failing { pod, status } => {
+        Headline::Problem(Problem::Failing { pod, status }) => {
             (about_on("news-failing", pod, status), Ink::Alarm, String::new())
         }
-        Headline::Unscheduled { pod, has_reasons } => {
+        Headline::Problem(Problem::Unscheduled { pod, has_reasons }) => {
             let more = if *has_reasons { look.word("news-lanes-tell") } else { String::new() };
             (about("news-unscheduled", pod), Ink::Busy, more)
         }
-        Headline::JobFailed { job, reason } => {
+        Headline::Problem(Problem::JobFailed { job, reason }) => {
             let reason = reason.as_ref().map(|it| look.with("news-reason", &[("reason", it)]));
             (about("news-job-failed", job), Ink::Alarm, reason.unwrap_or_default())
         }
-        Headline::Held { namespace } => {
+        Headline::Problem(Problem::Held { namespace }) => {
             (about("news-namespace-held", namespace), Ink::Busy, String::new())
         }
         Headline::Preempted { pod } => calm(about("news-preempted", pod)),
-        Headline::LeadsNowhere { service } => {
+        Headline::Problem(Problem::LeadsNowhere { service }) => {
             (about("news-leads-nowhere", service), Ink::Alarm, String::new())
         }
-        Headline::Lacking { workload, missing } => {
+        Headline::Problem(Problem::Lacking { workload, missing }) => {
             let values = [("name", (&*workload.name).into()), ("count", (*missing).into())];
             (look.locale.with("news-lacking", &values), Ink::Busy, String::new())
         }
+        // The picture takes no other problem for news.
+        Headline::Problem(_) => calm(String::new()),
         Headline::Replaced { old, new } => calm(about_on("news-replaced", new, &name(old))),
         Headline::Stopping { pod } => calm(about("news-stopping", pod)),
         Headline::Starting { pod, node } => calm(about_on("news-starting", pod, node)),

@@ -14,7 +14,6 @@ use super::echo;
 use super::look::{Look, Vocabulary};
 use crate::context::Context;
 use crate::guidance::{assessment, secrets};
-use crate::lab::account;
 use crate::topology_item::TopologyItem;
 
 /// Among more Pods, those that the goal names are not looked for.
@@ -130,7 +129,7 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
     let lab = context.active.map(|active| &active.view.lab);
     let lab = lab.filter(|lab| lab.shown.is_some() || session.lesson().is_sandbox());
     let Some(plan) = lab.and_then(|lab| lab.plan()) else { return };
-    if account::is_secret(session) {
+    if secrets::hides_results(session) {
         return;
     }
 

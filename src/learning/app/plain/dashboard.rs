@@ -1,13 +1,15 @@
 //! The [dashboard](crate::dashboard) as sentences that a screen reader can speak.
 
 use podlab_engine::SimTime;
+use podlab_lab::Standing;
 use podlab_model::ObjectKey;
 
 use super::block::Block;
 use crate::context::Context;
-use crate::dashboard::report::Report;
+use crate::dashboard::history::History;
 use crate::dashboard::scene::Scene;
-use crate::dashboard::{actions, chart, fixes, panel};
+use crate::dashboard::status::Status;
+use crate::dashboard::{actions, chart, fixes, panel, repair};
 use crate::lab::time_chart::{Look, Piece, Row, TimeChart};
 use crate::locale::minutes_and_seconds;
 
@@ -16,13 +18,7 @@ const CHART_COLUMNS: usize = 200;
 const CHART_ROWS: usize = 8;
 
 /// These texts name keys that the plain mode lacks. Their wording for the web app names none.
-const TEXTS_WITH_KEYS: [&str; 5] = [
-    "dashboard-idle-message",
-    "dashboard-no-repair",
-    "dashboard-no-fix-helps",
-    "dashboard-data-advice",
-    "dashboard-data-after-repair",
-];
+const TEXTS_WITH_KEYS: [&str; 2] = ["dashboard-no-repair", "dashboard-no-fix-helps"];
 
 #[must_use]
 pub fn without_keys(context: &Context<'_>, text: &str) -> String {
@@ -51,11 +47,11 @@ pub fn selection(scene: &Scene<'_>) -> Option<Block> {
 /// The facts about the selection, and what can be typed to act on it.
 #[must_use]
 pub fn actions(scene: &Scene<'_>) -> Vec<Block> {
-    let (context, report) = (&scene.context, Report::of(scene));
+    let context = &scene.context;
     let facts = panel::facts(scene).into_iter().map(|text| Block::Item { number: None, text });
     let mut blocks = Vec::from_iter(facts);
 
-    for action in &report.actions {
+    for action in actions::numbered(scene).iter() {
         let label = match action.is_available {
             true => action.label.clone(),
             false => context.sentence("dashboard-plain-unavailable", &[("action", &action.label)]),
@@ -63,24 +59,48 @@ pub fn actions(scene: &Scene<'_>) -> Vec<Block> {
         blocks.push(choice(&action.number.to_string(), label));
     }
     blocks.extend(actions::scale_choices(scene).into_iter().map(|it| choice(it.key, it.label)));
-    blocks.extend(remedies(scene, &report));
+    blocks.extend(remedies(scene));
     blocks
 }
 
-/// The headline, Kubernetes' own message, and the ways to repair or fix the failure.
+/// Each problem with what Kubernetes says about it, and the ways to repair or fix them.
 #[must_use]
-pub fn headline(scene: &Scene<'_>, report: &Report) -> Vec<Block> {
-    let context = &scene.context;
-    let text = report.headline_with_more(context.locale);
-    let mut lines = vec![context.sentence("dashboard-plain-headline", &[("text", &text)])];
-    lines.extend(report.headline.message.iter().map(|message| without_keys(context, message)));
-    lines.into_iter().map(Block::Text).chain(remedies(scene, report)).collect()
+pub fn status(scene: &Scene<'_>, status: &Status) -> Vec<Block> {
+    let line = |text: &str| {
+        Block::Text(scene.context.sentence("dashboard-plain-headline", &[("text", text)]))
+    };
+    let mut blocks = Vec::new();
+    for row in &status.rows {
+        blocks.push(line(&row.text(scene)));
+        blocks.extend(row.quotation.as_ref().map(|quotation| Block::Text(quotation.to_string())));
+    }
+    blocks.extend(status.verdict(scene).map(|(text, _)| line(&text)));
+    blocks.extend(remedies(scene));
+    blocks
 }
 
-fn remedies(scene: &Scene<'_>, report: &Report) -> impl Iterator<Item = Block> {
-    let repair = report.repair.clone().map(|label| choice("0", label));
-    let fix =
-        fixes::is_offered(scene).then(|| choice("9", scene.context.text("dashboard-key-fix")));
+/// One line for each action, and the whole result of the latest.
+#[must_use]
+pub fn history(scene: &Scene<'_>) -> Vec<Block> {
+    let (context, history) = (&scene.context, History::of(scene));
+    let Some(featured) = history.featured() else { return Vec::new() };
+
+    let rows = history.rows.iter().filter(|row| row.standing != Standing::Coming);
+    let items = rows.map(|row| Block::Item { number: None, text: row.line(scene) });
+    let mut blocks = vec![Block::Text(context.text("history-title"))];
+    blocks.extend(items);
+    blocks.push(Block::Text(featured.paragraph(scene)));
+    blocks.extend(history.total_text(scene, "history-total").map(Block::Text));
+    blocks
+}
+
+fn remedies(scene: &Scene<'_>) -> impl Iterator<Item = Block> {
+    let repair = repair::of(scene).map(|repair| choice("0", repair.label));
+    // Nothing is tested in the background here, so `9` tests the fixes first.
+    let fix = fixes::Offer::of(scene).map(|offer| match offer {
+        fixes::Offer::Testing => choice("9", scene.context.text("dashboard-key-fix")),
+        offer => choice("9", offer.label(scene)),
+    });
     repair.into_iter().chain(fix)
 }
 
@@ -92,7 +112,9 @@ fn choice(line: &str, label: String) -> Block {
 #[must_use]
 pub fn chart(scene: &Scene<'_>) -> Vec<Block> {
     let context = &scene.context;
-    let Some(chart) = chart::of(scene, &Report::of(scene), CHART_COLUMNS, CHART_ROWS) else {
+    let Some(chart) =
+        chart::of(scene, &Status::of(scene), &History::of(scene), CHART_COLUMNS, CHART_ROWS)
+    else {
         return vec![Block::Text(context.text("dashboard-plain-no-chart"))];
     };
     let reader = Reader { scene, keys: TimeChart::keys(&[&chart], context.locale), chart: &chart };
@@ -116,12 +138,8 @@ impl Reader<'_> {
     fn marks(&self) -> Option<String> {
         let context = &self.scene.context;
         let marks = Vec::from_iter(self.chart.marks.iter().map(|mark| {
-            let name = match chart::mark_name(mark) {
-                "" => context.text("dashboard-plain-command"),
-                name => name.to_owned(),
-            };
             let time = self.clock(self.start_of(mark.cell));
-            context.sentence("dashboard-plain-mark", &[("name", &name), ("time", &time)])
+            context.sentence("dashboard-plain-mark", &[("name", &mark.text), ("time", &time)])
         }));
         (!marks.is_empty()).then(|| self.list(&context.text("dashboard-palette"), &marks))
     }

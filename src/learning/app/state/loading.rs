@@ -3,22 +3,25 @@
 
 use std::sync::Arc;
 
-use podlab_lab::{Follower, Monitor};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::Coverage;
 use podlab_scenario::{Scenario, Size};
 use podlab_session::Session;
 use podlab_session::attempt::{Replay, advance_watched, scenario_hash, unverified_result};
 
 use super::attempts::Opening;
 use crate::lab::draft;
-use crate::lab::state::Lab;
-use crate::lab::state::is_recorded;
+use crate::lab::state::{Lab, coverage};
 use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 
+/// An action that is over needs no more replays, but that shows only when it is measured.
+const MEASURING_INTERVAL: SimDuration = SimDuration::from_secs(10);
+
 pub struct Loading {
     replay: Replay,
-    follower: Follower,
-    monitor: Monitor,
+    lab: Lab,
+    measured_at: SimTime,
     opening: Opening,
     /// The text id of a warning that takes the place of the usual message at the end.
     warning: Option<&'static str>,
@@ -38,8 +41,14 @@ pub struct Loaded {
 
 impl Loading {
     pub fn new(replay: Replay, opening: Opening, warning: Option<&'static str>) -> Self {
-        let (follower, monitor) = Default::default();
-        Self { replay, follower, monitor, opening, warning, current: None }
+        Self {
+            replay,
+            lab: Lab::default(),
+            measured_at: SimTime::ZERO,
+            opening,
+            warning,
+            current: None,
+        }
     }
 
     pub fn lesson_name(&self) -> &str {
@@ -52,22 +61,25 @@ impl Loading {
 
     /// Replays a slice; returns whether there is more.
     pub fn advance(&mut self) -> bool {
-        if self.opening == Opening::New || !is_recorded(self.replay.session()) {
+        if self.opening == Opening::New || coverage(self.replay.session()) == Coverage::Actions {
             return self.replay.advance();
         }
 
-        // Whoever has left a sandbox broken needs the account and the repair of that failure again, and
+        // Whoever has left a sandbox broken needs its history and its repairs again, and
         // whoever opens a link has come for its result.
         advance_watched(&mut self.replay, &mut |session| {
-            self.follower.follow(session);
-            self.monitor.follow(session);
-            self.follower.interval().into_iter().chain(self.monitor.interval()).min()
+            self.lab.follow(session);
+            if session.present().since(self.measured_at) >= MEASURING_INTERVAL {
+                self.measured_at = session.present();
+                self.lab.finish_measuring(session);
+            }
+            Some(self.lab.live.next_observation()?.since(session.present()))
         })
     }
 
     /// `speed` is in thousandths of real time.
     pub fn finish(self, speed: u64, locale: &Locale) -> Loaded {
-        let Self { replay, follower, monitor, mut opening, warning, current } = self;
+        let Self { replay, mut lab, mut opening, warning, current, .. } = self;
         let diverged = replay.diverged_after();
         let unverified = unverified_result(&replay);
 
@@ -118,7 +130,6 @@ impl Loading {
             opening = Opening::New;
         }
 
-        let mut lab = Lab::resumed(follower, monitor);
         lab.draft.mistake = draft::earlier_mistake(&session, locale);
         Loaded { session, lab, opening, opened, message }
     }

@@ -1,5 +1,5 @@
 //! The [dashboard](crate::dashboard) in the web app: the actions of the clicked object, and the
-//! headline and the chart below the picture.
+//! status and the chart below the picture.
 
 use podlab_model::ObjectKey;
 use schemars::JsonSchema;
@@ -9,9 +9,11 @@ use super::buttons;
 use super::command::{Button, Command, Key};
 use super::content::Remark;
 use crate::context::Context;
-use crate::dashboard::report::Report;
+use crate::dashboard::fixes::Offer;
+use crate::dashboard::history::History;
 use crate::dashboard::scene::{Scene, node_key};
-use crate::dashboard::{actions, chart, fixes};
+use crate::dashboard::status::Status;
+use crate::dashboard::{actions, chart, fixes, repair};
 use crate::guidance::timed_event;
 use crate::lab::time_chart::TimeChart;
 use crate::topology_item::{TopologyItem, TopologyItemExt};
@@ -39,16 +41,27 @@ pub struct NumberedButton {
     pub is_available: bool,
 }
 
-/// The result of the latest action, or the state of the selection.
+/// What is wrong now, and the result of the latest action while nothing is.
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Outcome {
-    pub headline: Remark,
-    /// Kubernetes' own message.
-    pub message: Option<String>,
-    /// The best tested fix, or what the timeline does next.
+    /// `Now: 3 problems`; `None` in a lesson.
+    pub title: Option<String>,
+    /// That everything is healthy, or how many requests fail.
+    pub verdict: Option<Remark>,
+    pub problems: Vec<ProblemRow>,
+    /// The result of the latest action, or else what to do first.
+    pub result: Option<String>,
+    /// What podlab is busy with, or what the timeline does next.
     pub hint: Option<Remark>,
     pub chart: Option<TimeChart>,
     pub buttons: Vec<Button>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+pub struct ProblemRow {
+    pub sentence: Remark,
+    /// What Kubernetes or the container says. Only the highlighted row has it.
+    pub quotation: Option<String>,
 }
 
 /// The object that a click on an item selects. A component stands for its master.
@@ -72,9 +85,9 @@ impl ObjectActions {
     pub fn of(context: &Context<'_>, item: &TopologyItem) -> Option<Self> {
         let object = object_of(item)?;
         let scene = Scene { selected: Some(object.clone()), ..scene(context)? };
-        let report = Report::of(&scene);
 
-        let numbered = report.actions.iter().map(|action| NumberedButton {
+        let actions = actions::numbered(&scene);
+        let numbered = actions.iter().map(|action| NumberedButton {
             button: Button::new(action.label.clone(), Command::Act { number: action.number })
                 .with_keys(action.number.to_string()),
             is_available: action.is_available,
@@ -82,7 +95,7 @@ impl ObjectActions {
         let scaling = actions::scale_choices(&scene).into_iter().map(|choice| {
             Button::new(choice.label, Command::Scale { is_up: choice.is_up }).with_keys(choice.key)
         });
-        let others = scaling.chain(remedies(&scene, &report)).collect();
+        let others = scaling.chain(remedies(&scene)).collect();
         Some(Self { object, numbered: numbered.collect(), others })
     }
 }
@@ -92,49 +105,71 @@ impl Outcome {
     /// a failure.
     #[must_use]
     pub fn of(context: &Context<'_>) -> Option<Self> {
-        if timed_event::is_shown(context) {
+        if timed_event::shows_status(context) {
             let scene = Scene::of(context)?;
-            let report = Report::of(&scene);
+            let status = Status::of(&scene);
             return Some(Self {
-                headline: timed_event::headline(&scene, &report),
-                message: None,
+                title: None,
+                verdict: None,
+                problems: vec![ProblemRow {
+                    sentence: timed_event::headline(&scene, &status),
+                    quotation: None,
+                }],
+                result: None,
                 hint: None,
-                chart: chart(&scene, &report, LESSON_CHART_ROWS),
+                chart: chart::of(
+                    &scene,
+                    &status,
+                    &History::of(&scene),
+                    CHART_COLUMNS,
+                    LESSON_CHART_ROWS,
+                ),
                 buttons: Vec::new(),
             });
         }
 
-        let scene = scene(context).filter(|it| !it.picture.is_empty() || !it.steps().is_empty())?;
-        let report = Report::of(&scene);
+        let scene =
+            scene(context).filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
+        let (status, history) = (Status::of(&scene), History::of(&scene));
+        let highlighted = status.highlighted(&scene);
+        let problems = status.rows.iter().enumerate().map(|(index, row)| ProblemRow {
+            sentence: Remark { text: row.text(&scene), meaning: row.severity.meaning() },
+            quotation: row
+                .quotation
+                .as_ref()
+                .filter(|_| highlighted == Some(index))
+                .map(ToString::to_string),
+        });
+        let result = match history.featured() {
+            Some(row) => row.paragraph(&scene),
+            None => status.invitation(&scene),
+        };
         let hint = fixes::hint(&scene).map(|(text, meaning)| Remark { text, meaning });
-
-        let chart = chart(&scene, &report, CHART_ROWS - usize::from(hint.is_some()));
 
         // Digits go to the shell unless the menu of an object is open, so no key is named here.
         let undo = buttons::press(context, "page-undo", Key::Undo, "");
-        let buttons = remedies(&scene, &report).chain(undo.filter(|_| !scene.steps().is_empty()));
-        let text = report.headline_with_more(context.locale);
+        let buttons = remedies(&scene).chain(undo.filter(|_| scene.steps().next().is_some()));
         Some(Self {
-            headline: Remark { text, meaning: report.headline.meaning },
-            message: report.headline.message.clone(),
+            title: Some(status.title(&scene)),
+            verdict: status.verdict(&scene).map(|(text, meaning)| Remark { text, meaning }),
+            problems: problems.collect(),
+            result: Some(result).filter(|_| status.is_healthy()),
+            chart: chart::of(
+                &scene,
+                &status,
+                &history,
+                CHART_COLUMNS,
+                CHART_ROWS - usize::from(hint.is_some()),
+            ),
             hint,
-            chart,
             buttons: buttons.map(|button| Button { keys: None, ..button }).collect(),
         })
     }
 }
 
-fn chart(scene: &Scene<'_>, report: &Report, rows: usize) -> Option<TimeChart> {
-    let mut chart = chart::of(scene, report, CHART_COLUMNS, rows)?;
-    for mark in &mut chart.marks {
-        mark.text = chart::mark_name(mark).to_owned();
-    }
-    Some(chart)
-}
-
-fn remedies(scene: &Scene<'_>, report: &Report) -> impl Iterator<Item = Button> {
-    let repair = report.repair.clone().map(|label| Button::new(label, Command::Repair));
-    let fix = fixes::is_offered(scene)
-        .then(|| Button::new(scene.context.text("dashboard-key-fix"), Command::Fix).with_keys("9"));
+fn remedies(scene: &Scene<'_>) -> impl Iterator<Item = Button> {
+    let repair = repair::of(scene).map(|repair| Button::new(repair.label, Command::Repair));
+    let fix =
+        Offer::of(scene).map(|offer| Button::new(offer.label(scene), Command::Fix).with_keys("9"));
     repair.map(|button| button.with_keys("0").main_if(true)).into_iter().chain(fix)
 }

@@ -42,8 +42,11 @@ impl<'a> Intended<'a> {
     pub fn of_context(context: &Context<'a>) -> Self {
         let Some(active) = context.active else { return Self::default() };
         let session = &active.session;
-        let account =
-            active.view.lab.follower.account().filter(|_| assessment::running(session).is_none());
+        let mut history = active.view.lab.live.history().into_iter().rev();
+        let latest = history
+            .find(|item| !item.only_looks() && item.account().is_some())
+            .and_then(|item| item.account());
+        let account = latest.filter(|_| assessment::running(session).is_none());
         Self { account, ..Self::of(session.scenario(), session.lesson().solved_at()) }
     }
 

@@ -39,6 +39,10 @@ pub(crate) struct Act {
     /// Whether something else was broken, or had not been repaired, when it began.
     pub(crate) is_amid_trouble: bool,
     pub(crate) has_expectations: bool,
+    /// Whether it was done by hand. It is then always measured on its own, and ends with its own effects.
+    pub(crate) is_by_user: bool,
+    /// When its result became final. Only in the live cluster, whose recording never ends.
+    pub(crate) closed_at: Option<SimTime>,
     /// Only for a failure of the lab.
     pub(crate) plan: Option<Arc<Plan>>,
     /// The objects that it names.
@@ -111,6 +115,10 @@ impl Act {
     pub(crate) fn note_error(&mut self, at: SimTime, fact: Fact, recorder: &mut Recorder) {
         self.errors.push(at);
         recorder.note(at, fact);
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        self.closed_at.is_none() && !(self.is_by_user && self.only_looks)
     }
 
     /// When it began, or was last repaired.

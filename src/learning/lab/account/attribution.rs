@@ -132,9 +132,17 @@ impl Sweep<'_> {
             SortedSet::from_iter((recent..begun.len()).chain(begun.first().map(|_| 0)));
         let standing =
             (0..recent).filter(|place| self.acts[begun[*place]].is_in_effect(at)).take(DEPTH_MAX);
-        let expecting = (0..recent).filter(|place| self.acts[begun[*place]].has_expectations);
+        let expecting = (0..recent).filter(|place| {
+            let act = &self.acts[begun[*place]];
+            act.has_expectations || act.is_by_user
+        });
         places.extend(standing.chain(expecting).flat_map(|place| [place, place + 1]));
-        places.iter().rev().map(|place| begun[*place]).collect()
+
+        // A closed act only keeps later harm from being charged to the open one before it.
+        let is_open = |place: usize| self.acts[begun[place]].closed_at.is_none_or(|end| at < end);
+        let is_needed =
+            |place: &&usize| is_open(**place) || place.checked_sub(1).is_some_and(is_open);
+        places.iter().rev().filter(is_needed).map(|place| begun[*place]).collect()
     }
 
     /// `happens` looks for the change in a replay, within a period.

@@ -69,6 +69,8 @@ pub struct Account {
     /// When the focus had all its Pods again, whatever has become of others.
     pub(crate) focus_recovered_after: Option<SimDuration>,
     pub(crate) is_running: bool,
+    /// When all that it has broken was well again, apart from the clients. `None` until then.
+    pub(crate) settled_at: Option<SimTime>,
     pub(crate) ending: Result<Ending, Fact>,
 }
 
@@ -80,17 +82,17 @@ pub struct ClientCount {
     pub lost: u64,
 }
 
-/// One for each act, with what only the cluster can tell.
+/// One for each act that is not closed, with what only the cluster can tell.
 pub(crate) fn accounts(
     recorder: &Recorder,
     acts: &[Act],
     findings: &mut Findings,
     cluster: &Cluster,
     is_final: bool,
-) -> Vec<Account> {
+) -> Vec<Option<Account>> {
     let why = &mut |lane| findings.about(lane, recorder, cluster);
     let mut accounts = Account::of_each(&recorder.recording, acts, &mut Inquiry { why, is_final });
-    for account in &mut accounts {
+    for account in accounts.iter_mut().flatten() {
         if let (Some(focus), Ok(_)) = (&account.focus, &account.ending) {
             account.stand_ins = recorder.stand_ins(cluster, focus);
             let mut conducts = stand_ins::assumed(cluster).into_iter().flatten();
@@ -104,11 +106,22 @@ pub(crate) fn accounts(
     accounts
 }
 
+/// A replay that [`accounts`] has asked about a time which it has not reached. The accounts are then
+/// wrong, and have to be worked out again when it has.
+pub(crate) fn next_replay(acts: &[Act]) -> Option<&Replay> {
+    acts.iter().filter_map(|act| act.replay.as_ref()).rfind(|replay| replay.is_behind())
+}
+
 impl Account {
-    fn of_each(recording: &Recording, acts: &[Act], inquiry: &mut Inquiry<'_>) -> Vec<Self> {
+    fn of_each(
+        recording: &Recording,
+        acts: &[Act],
+        inquiry: &mut Inquiry<'_>,
+    ) -> Vec<Option<Self>> {
         let attribution = Attribution::of(recording, acts);
+        let share = |index: usize| Share::of(recording, acts, &attribution, index);
         (0..acts.len())
-            .map(|index| Self::of(&Share::of(recording, acts, &attribution, index), inquiry))
+            .map(|index| acts[index].is_open().then(|| Self::of(&share(index), inquiry)))
             .collect()
     }
 
@@ -131,6 +144,9 @@ impl Account {
         });
         let of_focus = spells.iter().filter(|it| recording.workload_of(it.lane) == focus.as_ref());
         let focus_well_at = of_focus.map(|it| it.period.to).max().filter(|it| *it != SimTime::MAX);
+        let of_objects =
+            spells.iter().filter(|spell| !matches!(spell.ailment, Ailment::Losing | Ailment::Slow));
+        let settled_at = of_objects.map(|spell| spell.period.to).fold(act.at, SimTime::max);
         let symptom = act.plan.as_ref().and_then(|plan| plan.failure.symptom);
         let missing_symptom = symptom.filter(|symptom| !symptom::has_appeared(*symptom, share));
         let lost_since = share.lost(None, Period { to: SimTime::MAX, ..course.period });
@@ -156,6 +172,7 @@ impl Account {
             warning: warning(share, &course, missing_symptom),
             focus_recovered_after: focus_well_at.map(|it| it.since(act.at)),
             is_running: act.done_at.is_none(),
+            settled_at: Some(settled_at).filter(|at| *at != SimTime::MAX),
             ending: course.ending,
             focus,
             lines,

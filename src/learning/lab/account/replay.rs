@@ -1,25 +1,46 @@
 //! What would have happened without an act: a fork of the cluster with its own recording.
 
 use std::mem::discriminant;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use podlab_engine::SimTime;
+use podlab_cluster::Input;
+use podlab_engine::journal::Entry;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::player::Player;
 
 use crate::recorder::{Recorder, SILENCE_MIN};
 use crate::recording::{Ailment, Fact, Lane, LaneId, Period, Recording, Requests, Subject};
+
+/// A later input makes a replay go back to the last of its checkpoints before that instant. It is
+/// never asked about more than a minute ahead of the real cluster.
+const CHECKPOINT_INTERVAL: SimDuration = SimDuration::from_secs(20);
+const CHECKPOINTS_MAX: usize = 4;
 
 /// It is simulated only as far as somebody asks. That is deterministic, so copies of an act share it.
 #[derive(Clone)]
 pub(crate) struct Replay {
     /// Until this instant it has the same history as the real cluster.
     pub(super) from: SimTime,
+    /// Whether a question only notes how far it has to be simulated, for [`Self::advance`].
+    is_in_background: bool,
     fork: Arc<Mutex<Fork>>,
 }
 
+#[derive(Clone)]
 struct Fork {
+    state: State,
+    wanted_until: SimTime,
+    /// The repairs of earlier failures, in order.
+    inputs: Vec<Entry<Input>>,
+    /// Oldest first. The first is the beginning.
+    checkpoints: Vec<Arc<State>>,
+}
+
+#[derive(Clone)]
+struct State {
     player: Player,
     recorder: Recorder,
+    inputs_submitted: usize,
 }
 
 /// A lane of the real recording, as a replay can recognise it.
@@ -33,17 +54,55 @@ impl Replay {
     /// `recorder` has seen nothing of the act.
     pub(crate) fn new(player: Player, recorder: Recorder) -> Self {
         let from = player.cluster().now();
-        Self { from, fork: Arc::new(Mutex::new(Fork { player, recorder })) }
+        let state = State { player, recorder, inputs_submitted: 0 };
+        let fork = Fork {
+            state,
+            wanted_until: SimTime::ZERO,
+            inputs: Vec::new(),
+            checkpoints: Vec::new(),
+        };
+        Self { from, is_in_background: false, fork: Arc::new(Mutex::new(fork)) }
+    }
+
+    /// For the live cluster, whose screen must not wait for it.
+    pub(crate) fn in_background(player: Player, recorder: Recorder) -> Self {
+        Self { is_in_background: true, ..Self::new(player, recorder) }
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Fork> {
+        self.fork.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Whether it has been asked about a time that it has not reached, so that its answers were wrong.
+    pub(crate) fn is_behind(&self) -> bool {
+        self.lock().is_behind()
+    }
+
+    /// Handles about this many steps of the simulation, as long as it is behind.
+    pub(crate) fn advance(&self, steps: u64) {
+        self.lock().advance(self.from, steps);
+    }
+
+    /// Gives it an input that the real cluster has got. Copies of the act do not get it.
+    pub(crate) fn submit(&mut self, entry: Entry<Input>) {
+        let mut fork = self.lock().clone();
+        if fork.state.player.cluster().now() > entry.at {
+            let is_earlier = |state: &Arc<State>| state.player.cluster().now() <= entry.at;
+            fork.checkpoints.truncate(fork.checkpoints.partition_point(is_earlier).max(1));
+            fork.state = State::clone(fork.checkpoints.last().expect("it has been advanced"));
+        }
+        fork.inputs.push(entry);
+        fork.wanted_until = SimTime::ZERO;
+        self.fork = Arc::new(Mutex::new(fork));
     }
 
     fn read<T>(&self, until: SimTime, read: impl FnOnce(&Recording) -> T) -> T {
-        let mut fork = self.fork.lock().unwrap_or_else(PoisonError::into_inner);
-        let Fork { player, recorder } = &mut *fork;
-        while recorder.recording.until < until {
-            player.run_for(recorder.interval(self.from));
-            recorder.observe(player.cluster());
+        let mut fork = self.lock();
+        fork.wanted_until = fork.wanted_until.max(until);
+        if !self.is_in_background {
+            fork.advance(self.from, u64::MAX);
         }
-        read(&recorder.recording)
+        read(&fork.state.recorder.recording)
     }
 
     /// The same for a question about one lane. A probe reports a Service some seconds late.
@@ -133,5 +192,42 @@ impl Replay {
     fn is_new_pod(&self, lane: &Lane) -> bool {
         matches!(lane.subject, Subject::Pod(_))
             && lane.created_at().is_some_and(|at| at >= self.from)
+    }
+}
+
+impl Fork {
+    fn is_behind(&self) -> bool {
+        self.state.recorder.recording.until < self.wanted_until
+    }
+
+    fn advance(&mut self, from: SimTime, steps: u64) {
+        let last_step = self.state.player.cluster().steps().saturating_add(steps);
+        while self.is_behind() && self.state.player.cluster().steps() < last_step {
+            self.keep_checkpoint();
+
+            let State { player, recorder, inputs_submitted } = &mut self.state;
+            let end = player.cluster().now() + recorder.interval(from);
+            for entry in
+                self.inputs.iter().skip(*inputs_submitted).take_while(|entry| entry.at < end)
+            {
+                player.run_for(entry.at.since(player.cluster().now()));
+                player.submit(entry.input.clone());
+                *inputs_submitted += 1;
+            }
+            player.run_for(end.since(player.cluster().now()));
+            recorder.observe(player.cluster());
+        }
+    }
+
+    fn keep_checkpoint(&mut self) {
+        let now = self.state.player.cluster().now();
+        let kept_at = self.checkpoints.last().map(|state| state.player.cluster().now());
+        if kept_at.is_some_and(|at| now.since(at) < CHECKPOINT_INTERVAL) {
+            return;
+        }
+        if self.checkpoints.len() == CHECKPOINTS_MAX {
+            self.checkpoints.remove(1);
+        }
+        self.checkpoints.push(Arc::new(self.state.clone()));
     }
 }

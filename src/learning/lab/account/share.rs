@@ -130,7 +130,7 @@ impl<'a> Share<'a> {
     fn of_concern(&self) -> Vec<Spell> {
         let delays = |spell: &Spell| self.delays_recovery(spell);
         let own = Vec::from_iter(self.spells.iter().copied().filter(delays));
-        if !own.is_empty() {
+        if !own.is_empty() || self.act.is_by_user {
             return own;
         }
 

@@ -115,6 +115,9 @@ impl Day {
 
     fn accounts(&self, acts: &[Act]) -> Vec<Account> {
         Account::of_each(&self.0, acts, &mut Inquiry { why: &mut |_| None, is_final: false })
+            .into_iter()
+            .flatten()
+            .collect()
     }
 }
 

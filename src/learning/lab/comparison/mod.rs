@@ -3,6 +3,7 @@
 //! Each row is a [`Series`] of trials, and a [`Scale`] says which is better. [`variants`] does the
 //! same for the timeline of a file.
 
+mod baseline;
 mod scale;
 mod series;
 mod setup;
@@ -23,6 +24,7 @@ use crate::production::with_visitors;
 use crate::recorder::{LASTING_KINDS, is_rolled_out};
 use crate::trial::{LabError, Recipe};
 use crate::variant::with_masters;
+pub use baseline::Baseline;
 pub use scale::{Effect, Range, Scale};
 use scale::{is_harmless, lasts, was_killed};
 pub use series::Series;

@@ -1,11 +1,11 @@
-//! One entry of an experiment: how far it has come, its commands, and its account.
+//! One entry of a timeline, or one action of a user: how far it has come, its commands, and its account.
 
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
-use podlab_scenario::failure::{Plan, Progress, Repair, TimedFailure};
+use podlab_scenario::failure::{Break, Plan, Progress, Repair, TimedFailure};
 use podlab_scenario::format::{Expectation, ScenarioSpec};
 use podlab_scenario::goal::check::{self, Checked};
 use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
@@ -13,12 +13,14 @@ use podlab_scenario::script::Effect;
 use podlab_scenario::{Lesson, fault_syntax};
 
 use super::model::Model;
-use crate::account::{Account, Act, COMMAND_TIME_MAX, NoChange, Replay, Unmeasured, Warning};
+use crate::account::{
+    Account, Act, COMMAND_TIME_MAX, Ending, NoChange, Replay, Unmeasured, Warning,
+};
+use crate::live::{Retry, Standing, Step, StepKind};
 use crate::recorder::{Recorder, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
 use crate::trial::LabError;
 use crate::verdict::{self, Figure, Verdict};
-use crate::watch::follow_script;
 
 #[derive(Clone)]
 pub struct Item {
@@ -29,6 +31,18 @@ pub struct Item {
     pub(crate) window: u64,
     /// Whether it is a check, and a command has failed before it.
     follows_failed_command: bool,
+    /// `None` for an entry of a timeline.
+    step: Option<Step>,
+    /// Only for a failure that a user has injected again.
+    pub retry: Option<Retry>,
+    /// The error of a user's script that may have done a part of its work.
+    pub refusal: Option<String>,
+    /// Whether it overlaps with another action in a cluster that is too large for replays.
+    pub is_unattributed: bool,
+    /// That of a user's action.
+    pub(crate) standing: Standing,
+    /// When its result became final.
+    pub(crate) closed_at: Option<SimTime>,
     state: State,
     /// As the schedule had it at the last observation.
     failure: Option<TimedFailure>,
@@ -59,7 +73,7 @@ enum State {
 }
 
 /// What an entry reads and writes at one observation.
-pub(super) struct Stage<'a> {
+pub(crate) struct Stage<'a> {
     pub(super) spec: &'a ScenarioSpec,
     pub(super) schedule: &'a Schedule,
     pub(super) lesson: Option<&'a Lesson>,
@@ -67,7 +81,7 @@ pub(super) struct Stage<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) recorder: &'a mut Recorder,
     pub(super) model: &'a mut Model,
-    pub(super) acts: &'a mut Vec<Act>,
+    pub(crate) acts: &'a mut Vec<Act>,
 }
 
 impl Item {
@@ -77,11 +91,89 @@ impl Item {
             commands: Vec::new(),
             window: 0,
             follows_failed_command: false,
+            step: None,
+            retry: None,
+            refusal: None,
+            is_unattributed: false,
+            standing: Standing::Running,
+            closed_at: None,
             state: State::Ahead,
             failure: None,
             mend: None,
             earlier: None,
             account: None,
+        }
+    }
+
+    /// Begins what a user has just done. The impact of a repair is part of that of its failure.
+    pub(crate) fn of_step(
+        step: Step,
+        plan: Option<Arc<Plan>>,
+        replay: Option<Replay>,
+        is_repair: bool,
+        stage: &mut Stage<'_>,
+    ) -> Self {
+        let secrets = &stage.recorder.recording.secrets;
+        let (deed, failure) = match (&step.kind, plan) {
+            (StepKind::Script { number, .. }, Some(plan)) => {
+                let wanted = Break { failure: plan.failure.name.clone(), ..Break::default() };
+                (
+                    Deed::Break(wanted),
+                    Some(TimedFailure { plan, script: *number, repair: Repair::Never }),
+                )
+            }
+            (StepKind::Fault(fault), _) => (Deed::Fault(fault.clone()), None),
+            _ => {
+                (Deed::Change(step.commands.iter().map(|line| secrets.hide(line)).collect()), None)
+            }
+        };
+        let (at, cue) = (step.at, Cue::of_user(step.at.since(stage.started_at), deed));
+        let mut item = Self { step: Some(step), failure, ..Self::new(cue) };
+
+        let mut act =
+            Act { replay, is_by_user: true, only_looks: is_repair, ..item.act(at, stage) };
+        act.is_amid_trouble |=
+            stage.acts.iter().any(|earlier| earlier.is_open() && earlier.is_in_effect(at));
+        item.add_act(act, stage);
+        item
+    }
+
+    /// For a user's failure that is prepared first, before the recorder sees its effects.
+    pub(super) fn note_strike(&mut self, stage: &mut Stage<'_>) {
+        if let State::Preparing(act) = self.state {
+            self.await_strike(act, stage);
+        }
+    }
+
+    /// For a user's failure, after the recorder has seen its effects.
+    pub(super) fn note_end_of_script(&mut self, stage: &mut Stage<'_>) {
+        if let (State::Begun(act), Some(failure)) = (&self.state, &self.failure)
+            && stage.acts[*act].done_at.is_none()
+            && let Some(Err(error)) = follow_script(
+                failure.script,
+                true,
+                &mut stage.acts[*act],
+                stage.recorder,
+                stage.cluster,
+            )
+        {
+            self.refusal = Some(error);
+        }
+    }
+
+    pub(crate) fn begin_repair(&mut self, at: SimTime, script: u64, act: &mut Act) {
+        self.failure.iter_mut().for_each(|failure| failure.repair = Repair::Started { at, script });
+        act.repairs.push(at);
+        (act.repaired_at, act.awaits_repair) = (Some(at), true);
+    }
+
+    /// Ends an account whose requests still fail, but for another reason.
+    pub(crate) fn end_account(&mut self, at: SimTime) {
+        if let Some(account) = &mut self.account {
+            let after = at.since(account.began_at);
+            (account.ending, account.outcome.recovered_after) =
+                (Ok(Ending::Recovered { after }), Some(after));
+            account.outcome.requests_lost.still_grows = false;
         }
     }
 
@@ -154,7 +246,10 @@ impl Item {
             ..self.act(at, stage)
         };
         act.is_amid_trouble |= stage.acts.iter().any(|earlier| earlier.is_in_effect(at));
+        self.add_act(act, stage);
+    }
 
+    fn add_act(&mut self, act: Act, stage: &mut Stage<'_>) {
         let has_setup = self.plan().is_some_and(|plan| !plan.failure.prepare.is_empty());
         self.state = if has_setup {
             State::Preparing(stage.acts.len())
@@ -186,7 +281,8 @@ impl Item {
             (Deed::Change(commands), None) => {
                 let text = commands.join("; ");
                 let only_looks = self.only_looks();
-                if !only_looks {
+                // The commands of a user are noted one by one, as they run.
+                if !only_looks && self.step.is_none() {
                     stage.recorder.note(at, Fact::ScenarioCommand { command: shortened(&text) });
                 }
                 Act { only_looks, ..act.naming(&text, &stage.recorder.recording) }
@@ -313,9 +409,11 @@ impl Item {
         }
     }
 
-    pub(super) fn take_account(&mut self, accounts: &[Account]) {
-        if let State::Begun(act) = self.state {
-            self.account = Some(accounts[act].clone());
+    pub(crate) fn take_account(&mut self, accounts: &[Option<Account>]) {
+        if let State::Begun(act) = self.state
+            && let Some(Some(account)) = accounts.get(act)
+        {
+            self.account = Some(account.clone());
         }
     }
 
@@ -328,7 +426,8 @@ impl Item {
         }
     }
 
-    pub(super) fn is_preparing(&self) -> bool {
+    #[must_use]
+    pub fn is_preparing(&self) -> bool {
         matches!(self.state, State::Preparing(_))
     }
 
@@ -345,13 +444,59 @@ impl Item {
             || self.account().is_some_and(|it| it.ending().is_some())
     }
 
+    /// What the user has done; `None` for an entry of a timeline.
+    #[must_use]
+    pub fn step(&self) -> Option<&Step> {
+        self.step.as_ref()
+    }
+
+    /// Whether nothing about it will change any more.
+    #[must_use]
+    pub fn is_final(&self) -> bool {
+        self.closed_at.is_some()
+    }
+
+    /// When it became final.
+    #[must_use]
+    pub fn closed_at(&self) -> Option<SimTime> {
+        self.closed_at
+    }
+
+    #[must_use]
+    pub fn standing(&self) -> Standing {
+        if self.step.is_some() {
+            return self.standing;
+        }
+        let Some(account) = self.account() else {
+            return match self.state {
+                State::Ahead => Standing::Coming,
+                State::Preparing(_) | State::Begun(_) => Standing::Running,
+                State::Checked(_) => Standing::Finished,
+                State::Impossible(_) => Standing::Refused,
+            };
+        };
+        match account.ending() {
+            _ if account.is_running && !self.is_final() => Standing::Running,
+            _ if self.only_looks() => Standing::Finished,
+            _ if self.repaired_after().is_some() => Standing::Repaired,
+            Some(Ending::Recovered { .. }) => Standing::Finished,
+            // Nobody follows it after the timeline has ended.
+            _ if self.is_final() => Standing::Finished,
+            _ if account.settled_at.is_some() && !account.outcome.requests_lost.still_grows => {
+                Standing::Settling
+            }
+            _ if account.is_bystander => Standing::Settling,
+            _ => Standing::Active,
+        }
+    }
+
     /// Whether it has only commands like `kubectl get`.
     #[must_use]
     pub fn only_looks(&self) -> bool {
         let Deed::Change(commands) = &self.cue.deed else {
             return matches!(self.cue.deed, Deed::Check(_));
         };
-        commands.iter().all(|it| Effect::of(it) != Effect::Change)
+        self.step.is_none() && commands.iter().all(|it| Effect::of(it) != Effect::Change)
     }
 
     /// Why it could not happen.
@@ -386,6 +531,13 @@ impl Item {
     #[must_use]
     pub fn account(&self) -> Option<&Account> {
         self.account.as_ref()
+    }
+
+    /// When its own repair began.
+    #[must_use]
+    pub fn repaired_at(&self) -> Option<SimTime> {
+        let Repair::Started { at, .. } = self.failure.as_ref()?.repair else { return None };
+        Some(at)
     }
 
     /// How long after the failure its `for` has repaired it.
@@ -491,4 +643,36 @@ fn no_change(command: &CommandRun) -> Option<NoChange> {
     let is_selector = |word: &str| SELECTORS.iter().any(|flag| word.starts_with(flag));
     let is_named = has_word(&["set"]) && !command.line.split_whitespace().any(is_selector);
     reason.or(Some(if is_named { NoChange::AlreadySet } else { NoChange::NothingMatched }))
+}
+
+/// Notes how the script of a failure or of its repair has ended. Returns `None` while it runs, and
+/// the error of a command that was refused.
+fn follow_script(
+    script: u64,
+    is_cause: bool,
+    act: &mut Act,
+    recorder: &mut Recorder,
+    cluster: &Cluster,
+) -> Option<Result<(), String>> {
+    let now = cluster.now();
+    let end = match Progress::of(cluster, script) {
+        Progress::Preparing | Progress::Running => return None,
+        Progress::Done => Ok(()),
+        Progress::CheckFailed(error) => {
+            act.has_check_failed = true;
+            act.note_error(now, Fact::ScriptFailed { error: quotation(&error) }, recorder);
+            Ok(())
+        }
+        // The repair has cut it short.
+        Progress::Refused(_) if is_cause && !act.repairs.is_empty() => Ok(()),
+        Progress::Refused(error) => {
+            act.note_error(now, Fact::ScriptFailed { error: quotation(&error) }, recorder);
+            Err(recorder.recording.secrets.hide(&error))
+        }
+    };
+
+    if is_cause {
+        act.done_at = Some(now);
+    }
+    Some(end)
 }

@@ -14,16 +14,13 @@ use podlab_scenario::player::Player;
 use podlab_scenario::schedule::Schedule;
 use podlab_scenario::variant::Variant;
 use podlab_scenario::{Lesson, Run, Scenario};
-use podlab_session::Session;
-use podlab_session::past::Past;
-use podlab_session::session::Branch;
 
-use crate::account::{Account, Act, PATIENCE, Replay, Warning, accounts};
-use crate::monitor::may_act;
+use crate::account::{Account, Act, PATIENCE, Warning, accounts, next_replay};
 use crate::recorder::{Findings, Recorder, diagnosis_of};
-use crate::recording::{Ailment, Fact, Recording};
+use crate::recording::{Ailment, Recording};
 use crate::trial::{LabError, STEPS_MAX};
 use crate::verdict::{self, Verdict};
+pub(crate) use item::Stage;
 pub use item::{CommandRun, Item};
 use model::Model;
 
@@ -32,8 +29,6 @@ const REVIEW_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const BRIEF_REVIEW_INTERVAL: SimDuration = SimDuration::from_secs(2);
 /// So many causes are named of what is unwell at the end.
 const CAUSES_MAX: usize = 3;
-/// A typed command has started this long after its key at the latest.
-const TYPING_DELAY: SimDuration = SimDuration::from_secs(2);
 
 #[derive(Clone)]
 pub struct Programme {
@@ -52,10 +47,10 @@ pub struct Programme {
     pub warnings: Vec<Warning>,
     expected: Option<Expectation>,
     model: Model,
-    recorder: Recorder,
-    findings: Findings,
-    /// Those of the entries, and of a learner who types.
-    acts: Vec<Act>,
+    pub(crate) recorder: Recorder,
+    pub(crate) findings: Findings,
+    /// Those of the entries, and of a user's actions.
+    pub(crate) acts: Vec<Act>,
     length: Length,
     /// For how long the timeline has waited for the learner.
     paused_for: SimDuration,
@@ -84,15 +79,11 @@ pub(crate) struct Played<'a> {
     lesson: Option<&'a Lesson>,
 }
 
-/// A programme that keeps up with a session. It replays the session's journal, so it sees the same
-/// instants however fast the learner lets time pass.
-#[derive(Clone)]
-pub struct LiveProgramme {
-    pub programme: Programme,
-    past: Past,
-    branch: Branch,
-    /// The history without what the learner has just typed, and when that was.
-    before_input: Option<(SimTime, Replay)>,
+/// Why a timeline ends.
+#[derive(Clone, Copy)]
+pub(crate) enum End {
+    Complete,
+    TooMuchWork,
 }
 
 impl<'a> Played<'a> {
@@ -100,7 +91,7 @@ impl<'a> Played<'a> {
         Self { schedule: player.schedule(), cluster: player.cluster(), lesson: None }
     }
 
-    fn in_lesson(lesson: &'a Lesson, cluster: &'a Cluster) -> Self {
+    pub(crate) fn in_lesson(lesson: &'a Lesson, cluster: &'a Cluster) -> Self {
         Self { schedule: Schedule::of(lesson), cluster, lesson: Some(lesson) }
     }
 }
@@ -131,6 +122,13 @@ impl Programme {
             programme.conclude(cluster);
         }
         programme
+    }
+
+    /// For a live cluster of which only the user's actions are of interest.
+    pub(crate) fn without_timeline(lesson: &Lesson, cluster: &Cluster) -> Self {
+        let programme =
+            Self::new(lesson.scenario(), &Played::in_lesson(lesson, cluster), Length::Full);
+        Self { items: Vec::new(), started_at: lesson.arrived_at(), ..programme }
     }
 
     pub(crate) fn new(scenario: &Arc<Scenario>, played: &Played<'_>, length: Length) -> Self {
@@ -322,8 +320,14 @@ impl Programme {
 
     pub(crate) fn next_observation(&self) -> SimTime {
         let now = self.recording().until;
-        let acted_at =
-            if self.items.iter().any(Item::is_preparing) { now } else { self.acted_at() };
+        let is_setting_up =
+            |act: &Act| act.is_by_user && act.done_at.is_none() && act.at == act.started_at;
+        let is_preparing = self.items.iter().any(Item::is_preparing)
+            || self.acts.iter().any(|act| {
+                is_setting_up(act)
+                    && act.plan.as_ref().is_some_and(|plan| !plan.failure.prepare.is_empty())
+            });
+        let acted_at = if is_preparing { now } else { self.acted_at() };
         let due = self
             .items
             .iter()
@@ -332,31 +336,17 @@ impl Programme {
         due.filter(|at| *at > now).fold(now + self.recorder.interval(acted_at), SimTime::min)
     }
 
-    /// Notes the commands that somebody has typed. With a replay, each is an act of its own.
-    fn note_typed(&mut self, cluster: &Cluster, replay: Option<&Replay>) {
-        let Self { recorder, acts, .. } = self;
-        let typed = recorder.new_actions(cluster).into_iter();
-        for action in typed.filter(|it| matches!(it.fact, Fact::Command { .. })) {
-            if replay.is_some() {
-                let (at, replay) = (action.at, replay.cloned());
-                let act = Act { started_at: at, at, done_at: Some(at), replay, ..Act::default() };
-                acts.push(act.naming(action.words(), &recorder.recording));
-            }
-            recorder.note(action.at, action.fact);
+    pub(crate) fn observe(&mut self, played: &Played<'_>) {
+        self.record(played, &mut []);
+        if let Some(end) = self.due_end(played.cluster) {
+            self.end(end, played.cluster);
         }
     }
 
-    pub(crate) fn observe(&mut self, played: &Played<'_>) {
+    pub(crate) fn stage<'a>(&'a mut self, played: &Played<'a>) -> Stage<'a> {
         let Played { schedule, cluster, lesson } = *played;
-        self.paused_for = schedule.paused_for();
-        for (index, item) in self.items.iter_mut().enumerate() {
-            item.cue.at = schedule.time_of(index);
-        }
-
-        let known = self.acts.len();
-        let Self { recorder, acts, items, started_at, model, scenario, .. } = self;
-
-        let mut stage = item::Stage {
+        let Self { recorder, acts, started_at, model, scenario, .. } = self;
+        Stage {
             spec: ScenarioSpec::of(scenario),
             schedule,
             lesson,
@@ -365,24 +355,56 @@ impl Programme {
             recorder,
             model,
             acts,
-        };
-        let begun = &mut items[..schedule.begun_count()];
+        }
+    }
+
+    /// Takes in what has happened since the last call. `actions` are those of a user.
+    pub(crate) fn record(&mut self, played: &Played<'_>, actions: &mut [&mut Item]) {
+        let Played { schedule, cluster, .. } = *played;
+        self.paused_for = schedule.paused_for();
+        let mut items = std::mem::take(&mut self.items);
+        for (index, item) in items.iter_mut().enumerate() {
+            item.cue.at = schedule.time_of(index);
+        }
+
+        let (known, count) = (self.acts.len(), schedule.begun_count().min(items.len()));
+        let (begun, mut stage) = (&mut items[..count], self.stage(played));
         begun.iter_mut().enumerate().for_each(|(index, it)| it.note_beginnings(index, &mut stage));
+        actions.iter_mut().for_each(|action| action.note_strike(&mut stage));
         stage.recorder.observe(cluster);
         begun.iter_mut().enumerate().for_each(|(index, it)| it.note_endings(index, &mut stage));
+        actions.iter_mut().for_each(|action| action.note_end_of_script(&mut stage));
 
+        self.items = items;
         if self.acts.len() > known || !self.items.iter().all(Item::has_begun) {
             self.last_step = cluster.steps() + STEPS_MAX;
         }
+    }
+
+    pub(crate) fn due_end(&mut self, cluster: &Cluster) -> Option<End> {
         if self.is_due_to_end(cluster) {
-            self.conclude(cluster);
-        } else if cluster.steps() >= self.last_step {
-            self.stop(cluster);
-            self.items
-                .iter_mut()
-                .filter(|it| !it.is_over())
-                .for_each(|it| it.fail(LabError::TooMuchWork));
+            return Some(End::Complete);
         }
+        (cluster.steps() >= self.last_step).then_some(End::TooMuchWork)
+    }
+
+    pub(crate) fn end(&mut self, end: End, cluster: &Cluster) {
+        match end {
+            End::Complete => self.conclude(cluster),
+            End::TooMuchWork => {
+                self.stop(cluster);
+                let open = self.items.iter_mut().filter(|item| !item.is_over());
+                open.for_each(|item| item.fail(LabError::TooMuchWork));
+            }
+        }
+        self.items.iter_mut().for_each(|item| item.closed_at = Some(cluster.now()));
+    }
+
+    /// For the live cluster, which is still recorded after its timeline has ended.
+    pub(crate) fn leave_timeline(&mut self, now: SimTime) {
+        self.items.clear();
+        let own = self.acts.iter_mut().filter(|act| !act.is_by_user);
+        own.for_each(|act| act.closed_at = Some(now));
     }
 
     fn is_due_to_end(&mut self, cluster: &Cluster) -> bool {
@@ -422,51 +444,18 @@ impl Programme {
     /// Works out the accounts from what has been recorded.
     fn review(&mut self, cluster: &Cluster) {
         let is_final = self.fixed_end().is_some_and(|end| cluster.now() >= end);
-        let accounts = accounts(&self.recorder, &self.acts, &mut self.findings, cluster, is_final);
-        for item in &mut self.items {
-            item.take_account(&accounts);
-        }
-    }
-}
-
-impl LiveProgramme {
-    #[must_use]
-    pub fn of(session: &Session) -> Self {
-        let past = Past::at_arrival(session);
-        let programme = Programme {
-            scenario: Arc::clone(session.scenario()),
-            ..Programme::of(past.lesson(), past.cluster())
-        };
-        Self { programme, past, branch: Branch::of(session), before_input: None }
-    }
-
-    /// Brings it up to the present of a session, whose learner may have gone back in time.
-    pub fn follow(&mut self, session: &Session) {
-        // An author may have saved the file.
-        if !Arc::ptr_eq(&self.programme.scenario, session.scenario())
-            || self.branch != Branch::of(session)
-        {
-            *self = Self::of(session);
-        }
-
-        let Self { programme, past, before_input, .. } = self;
-        let known = programme.recording().until;
-        while !programme.is_over && programme.next_observation() <= session.present() {
-            let (now, next) = (past.cluster().now(), programme.next_observation());
-            let entries = session.journal().entries();
-            let later = entries[entries.partition_point(|entry| entry.at < now)..].iter();
-            if later.take_while(|entry| entry.at <= next).any(|entry| may_act(&entry.input)) {
-                let player = Player::continuing(past.lesson(), past.cluster());
-                *before_input = Some((next, Replay::new(player, programme.recorder.clone())));
+        loop {
+            let accounts =
+                accounts(&self.recorder, &self.acts, &mut self.findings, cluster, is_final);
+            // The replays of a user's actions do not run by themselves.
+            match next_replay(&self.acts) {
+                Some(replay) => replay.advance(u64::MAX),
+                None => return self.take_accounts(&accounts),
             }
-            before_input.take_if(|(at, _)| now.since(*at) > TYPING_DELAY);
+        }
+    }
 
-            past.advance(session, next);
-            programme.note_typed(past.cluster(), before_input.as_ref().map(|(_, replay)| replay));
-            programme.observe(&Played::in_lesson(past.lesson(), past.cluster()));
-        }
-        if !programme.is_over && programme.recording().until > known {
-            programme.review(past.cluster());
-        }
+    pub(crate) fn take_accounts(&mut self, accounts: &[Option<Account>]) {
+        self.items.iter_mut().for_each(|item| item.take_account(accounts));
     }
 }

@@ -11,7 +11,7 @@ use crate::board::is_exceeded;
 
 /// What podlab's traffic rests on. It is chosen at the start, and does not follow later changes.
 #[derive(Clone)]
-pub(super) struct Model {
+pub(crate) struct Model {
     /// The visited Services that are open to the outside.
     entrances: Vec<ObjectKey>,
     outdated: Option<OutdatedCall>,

@@ -18,8 +18,9 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         done_at: Some(recording.from),
         ..Act::default()
     };
-    let mut whole =
-        accounts(recorder, &[act], &mut Findings::default(), cluster, true).swap_remove(0);
+    let mut whole = accounts(recorder, &[act], &mut Findings::default(), cluster, true)
+        .swap_remove(0)
+        .expect("it is open");
     let parts = || items.iter().filter_map(Item::account).map(|it| &it.outcome);
 
     let (outcome, requests) = (&mut whole.outcome, recording.requests_in(recording.period()));

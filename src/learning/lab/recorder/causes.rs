@@ -23,17 +23,6 @@ pub(crate) struct Action {
     pub(crate) fact: Fact,
 }
 
-impl Action {
-    /// The text in which it names its targets.
-    pub(crate) fn words(&self) -> &str {
-        match &self.fact {
-            Fact::Command { command } | Fact::ScenarioCommand { command } => command,
-            Fact::Fault { target, .. } => target,
-            _ => "",
-        }
-    }
-}
-
 /// Those in the trace after its first `seen` causes.
 pub(crate) fn actions(cluster: &Cluster, seen: usize) -> impl Iterator<Item = Action> {
     let trace = cluster.trace();

@@ -120,7 +120,7 @@ pub struct Client {
     pub address: Name,
     pub lane: LaneId,
     /// Only for podlab's own visitors.
-    pub(crate) service: Option<ObjectKey>,
+    pub service: Option<ObjectKey>,
     /// For how long it waits for an answer, with all its retries.
     pub(crate) patience: SimDuration,
     /// Its own counters, from zero at the beginning. A request counts when it ends.

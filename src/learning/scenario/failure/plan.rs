@@ -414,6 +414,16 @@ impl Plan {
         })
     }
 
+    /// The Pod that it hits, if that is all that it does.
+    #[must_use]
+    pub fn single_pod(&self) -> Option<ObjectKey> {
+        let is_only = match &self.failure.run[..] {
+            [Change::Command(line)] => line.contains("${pod}") && self.failure.prepare.is_empty(),
+            _ => false,
+        };
+        self.pod_key().filter(|_| is_only && self.failure.target == Target::Workload)
+    }
+
     fn pod_key(&self) -> Option<ObjectKey> {
         let metadata = &self.site.pod().ok()?.metadata;
         Some(ObjectKey::new(Kind::Pod, metadata.namespace(), metadata.name()))

@@ -8,8 +8,7 @@ use serde::Serialize;
 use podlab_app::action;
 use podlab_app::class::{ClassLink, Role};
 use podlab_app::context::Context;
-use podlab_app::guidance::{assessment, tabs};
-use podlab_app::lab::{account, programme};
+use podlab_app::guidance::{assessment, secrets, tabs};
 use podlab_app::picture::figure::Figure;
 use podlab_app::picture::scene;
 use podlab_app::picture::spot::Spot;
@@ -82,7 +81,7 @@ fn opened(ui: &Ui, back: &str) -> Option<Document> {
     let Content::Document(mut document) = content(ui, depth)? else { return None };
     // An experiment has no other story.
     let is_story = ui.stack.screens()[depth].name() == ScreenName::Account
-        && ui.active.as_ref().and_then(programme::shown).is_some();
+        && ui.active.as_ref().is_some_and(|active| active.view().lab.programme().is_some());
     document.back = (!is_story).then(|| Button::new(ui.locale.text(back), Command::BackToStory));
     Some(document)
 }
@@ -152,7 +151,7 @@ fn point_out(context: &Context<'_>, story: Option<&Document>, figure: &mut Figur
     if let Some(Node::Lab { marked, .. }) = story.and_then(|story| story.nodes.first()) {
         figure.mark_targets(marked);
         if let Some(plan) =
-            active.view().lab.plan().filter(|_| !account::is_secret(&active.session))
+            active.view().lab.plan().filter(|_| !secrets::hides_results(&active.session))
         {
             figure.mark_subjects(plan.target.as_slice());
         }

@@ -4,13 +4,14 @@
 //! |---|---|
 //! | `navigation` | moves the selection with the arrows |
 //! | `selection` `result` [`echo`] | the three panes below and beside the cluster |
-//! | `inspector` [`palette`] | what enter and `/` open |
+//! | `history` | the rows of the history, beside the chart or in the Timeline tab |
+//! | `inspector` | what enter opens |
 //! | `timeline` `prevent` `views` | the other tabs |
 
 pub(crate) mod echo;
+mod history;
 mod inspector;
 mod navigation;
-pub(crate) mod palette;
 mod prevent;
 mod result;
 mod selection;
@@ -21,17 +22,19 @@ use std::cell::Cell;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
+use ratatui::text::Line;
 
 use podlab_app::action::Action;
 use podlab_app::dashboard::Command;
-use podlab_app::dashboard::report::Report;
 use podlab_app::dashboard::scene::{Scene, node_key};
-use podlab_app::lab::account;
+use podlab_app::lab::history_pane;
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::text::width;
 use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
 use podlab_app::why::Situation;
 use podlab_explain::diagnosis::Subject;
@@ -94,7 +97,7 @@ impl Panes {
     }
 }
 
-fn item_of(key: &ObjectKey) -> TopologyItem {
+pub(crate) fn item_of(key: &ObjectKey) -> TopologyItem {
     match key.kind {
         Kind::Node => TopologyItem::Node(key.name.clone()),
         _ => TopologyItem::Pod(key.clone()),
@@ -157,7 +160,8 @@ impl Screen for DashboardScreen {
             Action::SaveReport => UiCommand::Lab(LabCommand::Save(Saved::Report)),
             Action::EditExperiment => UiCommand::Lab(LabCommand::Edit),
             Action::OpenLesson => {
-                let lesson = context.active.and_then(|active| account::lesson(context, active));
+                let lesson =
+                    context.active.and_then(|active| history_pane::lesson(context, active));
                 return Vec::from_iter(lesson.map(|name| UiCommand::Visit(name.to_owned())));
             }
             Action::Why if let Some(subject) = unselected_problem(context) => {
@@ -200,11 +204,10 @@ impl Screen for DashboardScreen {
         }
         hits.seen.selected = selected;
 
-        let report = Report::of(&scene);
         let paint_selection =
             if panes.has_panel { selection::paint_panel } else { selection::paint_strip };
-        paint_selection(context, &scene, &report, panes.selection, buffer, hits);
-        result::paint(context, &scene, &report, panes.result, buffer, hits);
+        paint_selection(context, &scene, panes.selection, buffer, hits);
+        result::paint(context, &scene, panes.result, buffer, hits);
     }
 }
 
@@ -212,6 +215,30 @@ impl Screen for DashboardScreen {
 fn line_of(
     context: &ScreenContext<'_>,
     parts: Vec<podlab_app::lab::report::Sentence>,
-) -> ratatui::text::Line<'static> {
+) -> Line<'static> {
     context.spans(parts.into_iter().map(|part| (part.text, part.meaning)).collect())
+}
+
+/// `─ left ──── right ─`, which heads a pane. The last parts on the right give way if it is too narrow.
+fn rule(
+    context: &ScreenContext<'_>,
+    left: &str,
+    mut right: Vec<(String, Meaning)>,
+    columns: usize,
+) -> Line<'static> {
+    let dash = context.theme.pick("─", "-");
+    let used = |right: &[(String, Meaning)]| {
+        width(left) + 3 + right.iter().map(|(text, _)| width(text) + 3).sum::<usize>()
+    };
+    while !right.is_empty() && used(&right) >= columns {
+        right.pop();
+    }
+
+    let frame = |text: String| (text, context.style(Meaning::Frame));
+    let mut parts = vec![frame(format!("{dash} ")), (left.to_owned(), context.theme.strong())];
+    parts.push(frame(format!(" {}", dash.repeat(columns.saturating_sub(used(&right))))));
+    for (text, meaning) in right.into_iter().rev() {
+        parts.extend([(format!(" {text} "), context.style(meaning)), frame(dash.to_owned())]);
+    }
+    crate::widget::text::spans(parts)
 }

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::dashboard::prevent::{self, Prevent};
+use podlab_app::dashboard::prevent::Prevent;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::lab::pane::Pane;
 use podlab_app::lab::state::LabCommand;
@@ -62,8 +62,12 @@ impl Screen for PreventScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(scene) = Scene::of(context) else { return Vec::new() };
-        let count =
-            prevent::comparison(&scene).map_or(0, |comparison| comparison.alternatives.len());
+        let count = scene
+            .active
+            .view()
+            .lab
+            .comparison()
+            .map_or(0, |comparison| comparison.alternatives.len());
         let chosen = scene.active.view().lab.protection.as_ref().map(|dial| dial.index);
         let choose = |index| LabCommand::SetProtection { index, value: None };
 

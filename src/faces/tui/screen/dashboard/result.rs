@@ -1,137 +1,328 @@
-//! The result: the headline, Kubernetes' own message, the chart, and a hint.
+//! The lower pane: the status, the result of the latest action, the chart and the history.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::style::Modifier;
-use ratatui::text::Line;
+use ratatui::style::Style;
 
 use podlab_app::action::Action;
-use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
-use podlab_app::dashboard::{Command, chart, fixes};
-use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::dashboard::status::{Severity, Status};
+use podlab_app::dashboard::{Command, chart, fixes, repair};
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
-use podlab_app::text::cut;
+use podlab_app::text::{cut, width};
 
-use super::line_of;
+use super::{PANEL_COLUMNS_MIN, history, line_of, rule};
 use crate::hit::HitAreas;
 use crate::matrix::palette::Tint;
 use crate::screen_context::ScreenContext;
 use crate::widget::text;
 
-/// Before the headline: a margin, its symbol and a space.
-const INDENT: usize = 3;
-/// One lane, the requests and the time axis.
-const CHART_ROWS_MIN: usize = 3;
-const MESSAGE_ROWS_MAX: usize = 2;
+/// Before a problem: a margin, its symbol and a space.
+const INDENT: u16 = 3;
+/// So many problems have a row before anything else gets a second one.
+const PROBLEMS_MIN: usize = 3;
+/// Beside the chart: a heading, two rows and the total.
+const HISTORY_ROWS_MIN: usize = 4;
+const TALL_PANE_ROWS: u16 = 9;
 
-/// How many rows each part gets.
+/// A text that is wrapped into as many rows as it is granted, and cut there.
 #[derive(Default)]
-struct Shares {
-    message: usize,
-    hint: usize,
-    marks: usize,
-    /// With the row of requests, and without the axis.
-    lanes: usize,
+struct Paragraph {
+    symbol: Option<Meaning>,
+    text: String,
+    style: Style,
+    tint: Option<Tint>,
+    /// At the right end of its first row.
+    repair: Option<(String, Meaning)>,
+    click: Option<Command>,
+    rows: usize,
 }
 
-impl Shares {
-    /// Hands out the rows that the headline leaves, in the order of importance.
-    fn of(mut rows: usize, message: usize, has_hint: bool, has_timeline: bool) -> Self {
-        let mut take = |wanted: usize| {
-            let taken = wanted.min(rows);
-            rows -= taken;
-            taken
-        };
+/// The texts of the pane, in the order in which they are painted.
+#[derive(Default)]
+struct Texts {
+    problems: Vec<Paragraph>,
+    highlighted: Option<usize>,
+    /// It follows the highlighted problem.
+    quotation: Paragraph,
+    result: Paragraph,
+    hint: Paragraph,
+}
 
-        let mut shares = Self { lanes: take(CHART_ROWS_MIN).saturating_sub(1), ..Self::default() };
-        shares.message = take(message.min(1));
-        shares.marks = take(has_timeline.into());
-        shares.lanes += take(usize::from(!has_timeline));
-        shares.message += take(message.min(MESSAGE_ROWS_MAX).saturating_sub(1));
-        shares.hint = take(has_hint.into());
-        shares.lanes += take(1);
-        shares.marks += take(1 - shares.marks);
-        shares.lanes += take(usize::MAX);
-        shares
-    }
+/// The rows of the chart besides that of the requests.
+#[derive(Default)]
+struct ChartRows {
+    marks: usize,
+    lanes: usize,
+    axis: usize,
 }
 
 pub(super) fn paint(
     context: &ScreenContext<'_>,
     scene: &Scene<'_>,
-    report: &Report,
     area: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    let columns = usize::from(area.width).saturating_sub(INDENT + 1).max(1);
-    let mut lines = headline(context, report, columns);
-    let head = Rect { height: lines.len() as u16, ..area }.intersection(area);
-    buffer.set_style(head, tint(report.headline.meaning).style(context.theme));
-    hits.add(head, Target::AppButton(Action::Dashboard(Command::Inspect)));
+    let (status, history) = (Status::of(scene), History::of(scene));
+    let has_table = area.width >= PANEL_COLUMNS_MIN
+        && area.height >= TALL_PANE_ROWS
+        && !history.rows.is_empty();
+    let mut texts =
+        Texts::of(context, scene, &status, &history, has_table, area.width >= PANEL_COLUMNS_MIN);
+    let chart_rows = texts.share_rows(&status, has_table, area);
 
-    let message =
-        report.headline.message.as_deref().map_or_else(Vec::new, |it| text::wrap(it, columns));
-    let hint = fixes::hint(scene);
-    let has_timeline = scene.active.view().lab.programme().is_some_and(|it| !it.items.is_empty());
-    let rows = usize::from(area.height).saturating_sub(lines.len());
-    let shares = Shares::of(rows, message.len(), hint.is_some(), has_timeline);
-
-    let indented = |words: &str, meaning| {
-        context.line(
-            format!("{:INDENT$}{}", "", cut(words, columns, context.theme.ellipsis())),
-            meaning,
-        )
-    };
-    for index in 0..shares.message {
-        let is_last = index + 1 == shares.message;
-        let rest = if is_last { message[index..].join(" ") } else { message[index].clone() };
-        lines.push(indented(&rest, Meaning::Muted));
+    // The total stands below the table, or else before the time axis, or else in the heading.
+    let total = history
+        .total_text(scene, "history-total-short")
+        .filter(|_| history.total.lost > 0 && !has_table);
+    let total_in_heading =
+        total.clone().filter(|_| chart_rows.axis == 0).map(|text| (text, Meaning::Muted));
+    let mut title = status.title(scene);
+    let hidden = texts
+        .problems
+        .iter()
+        .take(status.problem_count())
+        .filter(|problem| problem.rows == 0)
+        .count();
+    if hidden > 0 {
+        title = context.sentence(
+            "status-title-with-hidden",
+            &[("title", &title), ("count", &hidden.to_string())],
+        );
     }
-    lines.extend(hint.iter().take(shares.hint).map(|(words, meaning)| indented(words, *meaning)));
-    text::put_lines(buffer, area, &lines);
+    let verdict = status.verdict(scene).map(|(text, meaning)| match meaning {
+        Meaning::Good => (format!("{} {text}", context.theme.symbol(meaning)), meaning),
+        _ => (text, meaning),
+    });
+    let heading = rule(
+        context,
+        &title,
+        verdict.into_iter().chain(total_in_heading).collect(),
+        area.width.into(),
+    );
+    text::put(buffer, area, 0, &heading);
+
+    let mut rest = below(area, 1);
+    for paragraph in texts.in_order().filter(|paragraph| paragraph.rows > 0) {
+        paragraph.paint(context, rest, buffer, hits);
+        rest = below(rest, paragraph.rows as u16);
+    }
+
+    if has_table {
+        let table = Rect { x: rest.x + rest.width * 11 / 20, ..rest }.intersection(rest);
+        let rows = Rect { height: table.height.saturating_sub(1), ..table };
+        history::paint(context, scene, &history, None, rows, buffer, hits);
+        let total = history.total_text(scene, "history-total").unwrap_or_default();
+        text::put_at(buffer, table, (2, rows.height), &total, context.style(Meaning::Muted));
+
+        rest.width -= table.width + 1;
+        text::put(
+            buffer,
+            rest,
+            0,
+            &rule(context, &context.text("dashboard-chart"), Vec::new(), rest.width.into()),
+        );
+        rest = below(rest, 1);
+    }
 
     // The chart stands on the bottom row, so that the requests never move.
     let Some(chart) =
-        chart::of(scene, report, usize::from(area.width).saturating_sub(1), shares.lanes)
+        chart::of(scene, &status, &history, usize::from(rest.width), chart_rows.lanes + 1)
     else {
         return;
     };
-    let drawn = chart.lines(context.symbols).into_iter().skip(1 - shares.marks);
-    let drawn = Vec::from_iter(drawn.map(|parts| line_of(context, parts)));
-    let height = (drawn.len() as u16).min(area.height.saturating_sub(lines.len() as u16));
-    let place = Rect {
-        x: area.x + 1,
-        y: area.bottom() - height,
-        width: area.width.saturating_sub(1),
-        height,
-    };
-    text::put_lines(buffer, place, &drawn);
+    let mut drawn = Vec::from_iter(
+        chart.lines(context.symbols).into_iter().map(|parts| line_of(context, parts)),
+    );
+    drawn.truncate(drawn.len() - (1 - chart_rows.axis));
+    let has_marks = chart_rows.marks > 0 || drawn.len() <= rest.height.into();
+    let drawn = &drawn[usize::from(!has_marks)..];
+    let place = below(rest, rest.height.saturating_sub(drawn.len() as u16));
+    text::put_lines(buffer, place, drawn);
     hits.add(place, Target::Tab(Tab::Timeline));
+
+    if let Some(total) = total.filter(|_| chart_rows.axis > 0) {
+        let margin = Rect { width: chart.first_column() as u16, ..place };
+        text::put_at(
+            buffer,
+            margin,
+            (1, place.height.saturating_sub(1)),
+            &total,
+            context.style(Meaning::Muted),
+        );
+    }
 }
 
-/// It is wrapped, and never cut.
-fn headline(context: &ScreenContext<'_>, report: &Report, columns: usize) -> Vec<Line<'static>> {
-    let headline = &report.headline;
-    let more = (report.more > 0)
-        .then(|| context.locale.with("dashboard-more", &[("count", report.more.into())]));
-    let words = Vec::from_iter([headline.text.clone()].into_iter().chain(more)).join(" ");
-
-    let symbol = format!(" {} ", context.theme.symbol(headline.meaning));
-    let heads = [symbol].into_iter().chain(std::iter::repeat(" ".repeat(INDENT)));
-    let strong = context.theme.strong().add_modifier(Modifier::BOLD);
-    let line =
-        |(head, row)| text::spans(vec![(head, context.style(headline.meaning)), (row, strong)]);
-    heads.zip(text::wrap(&words, columns)).map(line).collect()
+fn below(area: Rect, rows: u16) -> Rect {
+    let rows = rows.min(area.height);
+    Rect { y: area.y + rows, height: area.height - rows, ..area }
 }
 
-fn tint(meaning: Meaning) -> Tint {
-    match meaning {
-        Meaning::Good => Tint::Good,
-        Meaning::Bad => Tint::Bad,
-        _ => Tint::Busy,
+impl Texts {
+    fn of(
+        context: &ScreenContext<'_>,
+        scene: &Scene<'_>,
+        status: &Status,
+        history: &History<'_>,
+        has_table: bool,
+        is_wide: bool,
+    ) -> Self {
+        let plain = |text, meaning| Paragraph {
+            text,
+            style: context.style(meaning),
+            ..Paragraph::default()
+        };
+        let mut texts = Self { highlighted: status.highlighted(scene), ..Self::default() };
+        let of_key = repair::of(scene).filter(|_| is_wide);
+
+        for (index, row) in status.rows.iter().enumerate() {
+            let is_highlighted = texts.highlighted == Some(index);
+            let own_repair = is_wide.then(|| repair::of_row(scene, row)).flatten();
+            let mut problem = Paragraph {
+                symbol: Some(row.severity.meaning()),
+                repair: own_repair.map(|repair| {
+                    match of_key.as_ref().is_some_and(|other| other.is_same(&repair)) {
+                        true => (format!("0 {}", repair.label), Meaning::Good),
+                        false => (repair.label, Meaning::Muted),
+                    }
+                }),
+                click: row.causes.first().cloned().map(Command::Select),
+                ..plain(
+                    if is_highlighted || is_wide { row.text(scene) } else { row.summary.clone() },
+                    Meaning::Text,
+                )
+            };
+            if is_highlighted {
+                problem.style = context.theme.strong();
+                problem.tint =
+                    Some(if row.severity == Severity::Failure { Tint::Bad } else { Tint::Busy });
+                texts.quotation =
+                    plain(row.quotation.iter().map(ToString::to_string).collect(), Meaning::Muted);
+            }
+            texts.problems.push(problem);
+        }
+
+        texts.result = match history.featured() {
+            Some(row) if status.problem_count() == 0 => plain(row.paragraph(scene), Meaning::Text),
+            Some(row) if !has_table => plain(row.line(scene), Meaning::Muted),
+            None if status.is_healthy() && history.rows.is_empty() => {
+                plain(status.invitation(scene), Meaning::Accent)
+            }
+            _ => Paragraph::default(),
+        };
+        if let Some((text, meaning)) = fixes::hint(scene) {
+            texts.hint = plain(text, meaning);
+        }
+        texts
+    }
+
+    /// Hands out the rows below the heading, in the order of importance.
+    fn share_rows(&mut self, status: &Status, has_table: bool, area: Rect) -> ChartRows {
+        let mut chart = ChartRows::default();
+        let mut left = usize::from(area.height).saturating_sub(2);
+        if has_table {
+            left = left.saturating_sub(HISTORY_ROWS_MIN - 1);
+            (chart.lanes, chart.axis) = (1, 1);
+        }
+        let mut grant = |granted: &mut usize, wanted: usize| {
+            let more = wanted.saturating_sub(*granted).min(left);
+            (*granted, left) = (*granted + more, left - more);
+        };
+        let wanted =
+            |paragraph: &Paragraph, most: usize| paragraph.wrapped(area.width).len().min(most);
+
+        // The highlighted problem comes first, and a Pod that stops or starts comes last.
+        let others = (0..self.problems.len()).filter(|index| Some(*index) != self.highlighted);
+        let order = Vec::from_iter(self.highlighted.into_iter().chain(others));
+        for index in order.iter().take(status.problem_count().clamp(1, PROBLEMS_MIN)) {
+            grant(&mut self.problems[*index].rows, 1);
+        }
+
+        for round in 1..=3 {
+            if let Some(problem) = self.highlighted.map(|index| &mut self.problems[index]) {
+                let rows = wanted(problem, round + 1);
+                grant(&mut problem.rows, rows);
+            }
+            let result_rows = if status.is_healthy() { round + 2 } else { round };
+            for (paragraph, most) in [
+                (&mut self.quotation, round),
+                (&mut self.hint, round.min(2)),
+                (&mut self.result, result_rows),
+            ] {
+                let rows = wanted(paragraph, most);
+                grant(&mut paragraph.rows, rows);
+            }
+            for index in order.iter().take(status.problem_count()) {
+                grant(&mut self.problems[*index].rows, 1);
+            }
+            grant(&mut chart.axis, 1);
+            grant(&mut chart.lanes, round);
+            grant(&mut chart.marks, usize::from(round > 1));
+            for index in order.iter().take(status.problem_count() + round) {
+                grant(&mut self.problems[*index].rows, 1);
+            }
+        }
+        grant(&mut chart.lanes, usize::MAX);
+        chart
+    }
+
+    fn in_order(&self) -> impl Iterator<Item = &Paragraph> {
+        let (before, after) = self.problems.split_at(self.highlighted.map_or(0, |index| index + 1));
+        before.iter().chain([&self.quotation]).chain(after).chain([&self.result, &self.hint])
+    }
+}
+
+impl Paragraph {
+    fn columns(&self, pane_columns: u16) -> usize {
+        let repair = self.repair.as_ref().map_or(0, |(label, _)| width(label) + 2);
+        usize::from(pane_columns.saturating_sub(INDENT + 1)).saturating_sub(repair).max(1)
+    }
+
+    fn wrapped(&self, pane_columns: u16) -> Vec<String> {
+        if self.text.is_empty() {
+            Vec::new()
+        } else {
+            text::wrap(&self.text, self.columns(pane_columns))
+        }
+    }
+
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let place = Rect { height: self.rows as u16, ..area }.intersection(area);
+        if let Some(tint) = self.tint {
+            buffer.set_style(place, tint.style(context.theme));
+        }
+        if let Some(meaning) = self.symbol {
+            text::put_at(
+                buffer,
+                place,
+                (1, 0),
+                context.theme.symbol(meaning),
+                context.style(meaning),
+            );
+        }
+        if let Some((label, meaning)) = &self.repair {
+            let column = place.width.saturating_sub(width(label) as u16 + 1);
+            text::put_at(buffer, place, (column, 0), label, context.style(*meaning));
+        }
+        if let Some(command) = &self.click {
+            hits.add(place, Target::AppButton(Action::Dashboard(command.clone())));
+        }
+
+        let mut rows = self.wrapped(area.width);
+        let rest = rows.split_off(self.rows - 1).join(" ");
+        rows.push(cut(&rest, self.columns(area.width), context.theme.ellipsis()));
+        for (row, words) in (0..).zip(&rows) {
+            text::put_at(buffer, place, (INDENT, row), words, self.style);
+        }
     }
 }

@@ -5,9 +5,8 @@ use ratatui::layout::{Margin, Position, Rect};
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::dashboard::report::Report;
 use podlab_app::dashboard::scene::Scene;
-use podlab_app::dashboard::{Command, actions, fixes, panel};
+use podlab_app::dashboard::{Command, actions, fixes, panel, repair};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_app::text::{cut, fit, squeeze, width};
@@ -18,6 +17,7 @@ use crate::theme::Surface;
 use crate::widget::text;
 
 const GAP: usize = 2;
+const NAME_COLUMNS_MIN: usize = 18;
 /// The panel has room for this many facts, so that its actions never move.
 const FACT_ROWS: u16 = 4;
 const ACTION_ROWS: u16 = 5;
@@ -78,8 +78,9 @@ impl Button {
     }
 }
 
-fn actions(scene: &Scene<'_>, report: &Report) -> Vec<Button> {
-    let numbered = report.actions.iter().map(|action| {
+fn actions(scene: &Scene<'_>) -> Vec<Button> {
+    let numbered = actions::numbered(scene);
+    let numbered = numbered.iter().map(|action| {
         let meaning = if action.is_available { Meaning::Text } else { Meaning::Gone };
         Button::new(
             &action.number.to_string(),
@@ -95,13 +96,16 @@ fn actions(scene: &Scene<'_>, report: &Report) -> Vec<Button> {
 }
 
 /// The ways back from a failure, the most important first.
-fn remedies(scene: &Scene<'_>, report: &Report) -> Vec<Button> {
+fn remedies(scene: &Scene<'_>) -> Vec<Button> {
     let context = &scene.context;
-    let repair =
-        report.repair.clone().map(|label| Button::new("0", label, Meaning::Good, Command::Repair));
-    let fix = fixes::is_offered(scene)
-        .then(|| Button::new("9", context.text("dashboard-key-fix"), Meaning::Good, Command::Fix));
-    let undo = (!scene.steps().is_empty()).then(|| Button {
+    let repair = repair::of(scene)
+        .map(|repair| Button::new("0", repair.label, Meaning::Good, Command::Repair));
+    let fix = fixes::Offer::of(scene).map(|offer| {
+        let meaning =
+            if matches!(offer, fixes::Offer::Testing) { Meaning::Muted } else { Meaning::Good };
+        Button::new("9", offer.label(scene), meaning, Command::Fix)
+    });
+    let undo = scene.steps().next().map(|_| Button {
         key: "ctrl-z".to_owned(),
         label: context.text("key-undo"),
         meaning: Meaning::Muted,
@@ -117,7 +121,6 @@ fn name(scene: &Scene<'_>) -> String {
 pub(super) fn paint_strip(
     context: &ScreenContext<'_>,
     scene: &Scene<'_>,
-    report: &Report,
     area: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
@@ -127,14 +130,19 @@ pub(super) fn paint_strip(
     let mut rows = inside.rows();
     let (Some(first), Some(second)) = (rows.next(), rows.next()) else { return };
 
-    // The name gives way to the repair, and the other remedies give way to the name.
+    // Undo gives way first, then the middle of the name, and then the end of the last label.
     let columns = usize::from(inside.width);
-    let mut remedies = remedies(scene, report);
+    let mut remedies = remedies(scene);
     let total =
         |buttons: &[Button]| buttons.iter().map(|button| button.width() + GAP).sum::<usize>();
     let name = name(scene);
-    while remedies.len() > 1 && width(&name) + total(&remedies) > columns {
-        remedies.pop();
+    if width(&name) + total(&remedies) > columns {
+        remedies.retain(|button| button.action != Action::Undo);
+    }
+    let excess = (width(&name).min(NAME_COLUMNS_MIN) + total(&remedies)).saturating_sub(columns);
+    if let Some(last) = remedies.last_mut() {
+        last.label =
+            cut(&last.label, width(&last.label).saturating_sub(excess), context.theme.ellipsis());
     }
     // The repair stands last, so that it stays in place when the others come and go.
     remedies.reverse();
@@ -154,7 +162,7 @@ pub(super) fn paint_strip(
     );
 
     paint_row(context, &remedies, room + GAP, first, buffer, hits);
-    paint_row(context, &actions(scene, report), 0, second, buffer, hits);
+    paint_row(context, &actions(scene), 0, second, buffer, hits);
 }
 
 fn paint_row(
@@ -183,7 +191,6 @@ fn paint_row(
 pub(super) fn paint_panel(
     context: &ScreenContext<'_>,
     scene: &Scene<'_>,
-    report: &Report,
     area: Rect,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
@@ -217,7 +224,7 @@ pub(super) fn paint_panel(
     );
 
     let mut y = FACT_ROWS + 3;
-    for (number, button) in (y..).zip(actions(scene, report)) {
+    for (number, button) in (y..).zip(actions(scene)) {
         button.paint(context, KEY_COLUMNS, row(number), buffer, hits);
     }
     y += ACTION_ROWS;
@@ -230,12 +237,24 @@ pub(super) fn paint_panel(
             Command::Inspect,
         ),
     ];
-    let remedies = remedies(scene, report);
+    let remedies = remedies(scene);
     for button in
         others.iter().chain(remedies.iter().filter(|button| button.action != Action::Undo))
     {
-        button.paint(context, KEY_COLUMNS, row(y), buffer, hits);
-        y += 1;
+        // The name of a fix may need a second row.
+        let mut parts = text::wrap(&button.label, columns.saturating_sub(KEY_COLUMNS).max(1));
+        let rest = parts.split_off(1.min(parts.len())).join(" ");
+        let keys = [button.key.clone(), String::new()];
+        let labels = if button.key == "9" {
+            [parts.concat(), rest]
+        } else {
+            [button.label.clone(), String::new()]
+        };
+        for (key, label) in keys.into_iter().zip(labels).filter(|(_, label)| !label.is_empty()) {
+            let part = Button { key, label, action: button.action.clone(), ..*button };
+            part.paint(context, KEY_COLUMNS, row(y), buffer, hits);
+            y += 1;
+        }
     }
 
     let log = Rect { y: inside.y + y + 1, ..inside }.intersection(inside);

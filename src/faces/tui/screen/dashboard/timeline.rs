@@ -1,5 +1,5 @@
-//! The Timeline tab: the chart of the whole session, and its events. A click on an event shows the
-//! cluster as it was then.
+//! The Timeline tab: the chart of the whole session, its history and its events. Selecting a row
+//! shows the cluster as it was then.
 
 use std::cell::Cell;
 
@@ -8,6 +8,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use podlab_app::action::{Action, TimeCommand, View};
+use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::{Command, timeline};
 use podlab_app::lab::lines;
@@ -17,7 +18,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 
-use super::line_of;
+use super::{history, line_of, rule};
 use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, lab};
@@ -27,11 +28,14 @@ use crate::widget::{scroll, text};
 
 /// A margin, the pointer, the clock and a gap.
 const CLOCK_COLUMNS: usize = 9;
+const RESULT_ROWS_MAX: usize = 3;
 
 #[derive(Default)]
 pub(crate) struct TimelineScreen {
     /// `None` while the list follows the viewed instant.
     top: Option<usize>,
+    /// The index of the history row that the arrows have chosen.
+    chosen: Option<usize>,
     /// The list as it was last painted.
     window: Cell<Window>,
 }
@@ -96,9 +100,23 @@ impl Screen for TimelineScreen {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let rows = Scene::of(context).map_or(0, |scene| History::of(&scene).rows.len());
+        self.chosen = self.chosen.filter(|index| *index < rows);
+        match (action, self.chosen) {
+            (Action::Menu, Some(index)) => {
+                return vec![UiCommand::Dashboard(Command::ShowRow(index))];
+            }
+            (Action::Up | Action::Down, _) if rows > 0 => {
+                let next = self.chosen.and_then(|index| scroll::moved(index, action, rows, 1));
+                (self.chosen, self.top) = (next.or(Some(rows - 1)), None);
+                return vec![UiCommand::Handled];
+            }
+            _ => {}
+        }
+
         let Window { top, count, height } = self.window.get();
         if let Some(top) = scroll::scrolled(top, action, count, height) {
-            self.top = (top + height < count).then_some(top);
+            self.top = (top + height < count || self.chosen.is_some()).then_some(top);
             return vec![UiCommand::Handled];
         }
 
@@ -127,16 +145,49 @@ impl Screen for TimelineScreen {
         hits: &mut HitAreas,
     ) {
         let Some(scene) = Scene::of(context) else { return };
-        let chart = timeline::chart(
-            &scene,
-            area.width.into(),
-            usize::from(area.height / 2).saturating_sub(2).max(2),
-        );
+        let history = History::of(&scene);
+        let share = usize::from(area.height / if history.rows.is_empty() { 2 } else { 3 });
+        let chart =
+            timeline::chart(&scene, &history, area.width.into(), share.saturating_sub(2).max(2));
         let drawn = chart.iter().flat_map(|chart| chart.lines(context.symbols));
         let drawn = Vec::from_iter(drawn.map(|parts| line_of(context, parts)));
         text::put_lines(buffer, area, &drawn);
 
-        let list = Rect { y: area.y + drawn.len() as u16 + 1, ..area }.intersection(area);
+        let columns = usize::from(area.width);
+        let mut list = Rect { y: area.y + drawn.len() as u16, ..area }.intersection(area);
+        let chosen = self.chosen.and_then(|index| history.rows.get(index));
+        if !history.rows.is_empty() {
+            let table = Rect { height: (history.rows.len() + 1).min(share) as u16, ..list }
+                .intersection(list);
+            history::paint(
+                context,
+                &scene,
+                &history,
+                chosen.map(|row| row.number - 1),
+                table,
+                buffer,
+                hits,
+            );
+
+            let total = history.total_text(&scene, "history-total");
+            let note = chosen.map(|row| row.paragraph(&scene)).or(total).unwrap_or_default();
+            let lines = text::wrap(&note, columns.saturating_sub(4).max(1))
+                .into_iter()
+                .take(RESULT_ROWS_MAX);
+            let lines =
+                Vec::from_iter(lines.map(|line| context.line(format!("  {line}"), Meaning::Muted)));
+            list = Rect { y: table.bottom(), ..area }.intersection(area);
+            text::put_lines(buffer, list, &lines);
+            list = Rect { y: list.y + lines.len() as u16, ..area }.intersection(area);
+        }
+
+        text::put(
+            buffer,
+            list,
+            0,
+            &rule(context, &context.text("view-events"), Vec::new(), columns),
+        );
+        let list = Rect { y: list.y + 1, ..area }.intersection(area);
         let events = timeline::events(&scene);
         if events.is_empty() {
             return text::put_at(
@@ -157,7 +208,9 @@ impl Screen for TimelineScreen {
             .iter()
             .position(|row| Some(row.event) == viewed)
             .map(|row| row.saturating_sub(height / 2));
-        let top = followed.or(self.top).unwrap_or(last).min(last);
+        let of_chosen =
+            chosen.and_then(|chosen| rows.iter().position(|row| events[row.event].at >= chosen.at));
+        let top = followed.or(self.top).or(of_chosen).unwrap_or(last).min(last);
         self.window.set(Window { top, count: rows.len(), height });
 
         for (place, row) in list.rows().zip(&rows[top..]) {

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::dashboard::palette;
+use podlab_app::dashboard::menu;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
@@ -37,7 +37,7 @@ fn areas(area: Rect) -> (Rect, Rect) {
 }
 
 fn about(context: &ScreenContext<'_>, area: Rect) -> Vec<Line<'static>> {
-    let about = Scene::of(context).map(|scene| palette::about(&scene)).unwrap_or_default();
+    let about = Scene::of(context).map(|scene| menu::about(&scene)).unwrap_or_default();
     markdown::lines(&about, usize::from(area.width).max(1), context.theme)
 }
 
@@ -57,11 +57,11 @@ impl Screen for ViewsScreen {
                 scroll::scrolled(self.top, action, about(context, text).len(), text.height.into());
             self.top = top.unwrap_or(self.top);
         } else if let Some(cursor) =
-            scroll::moved(self.cursor, action, palette::views().count(), list.height.into())
+            scroll::moved(self.cursor, action, menu::views().count(), list.height.into())
         {
             self.cursor = cursor;
         } else {
-            let view = palette::views().nth(self.cursor).filter(|_| *action == Action::Enter);
+            let view = menu::views().nth(self.cursor).filter(|_| *action == Action::Enter);
             return Vec::from_iter(view.map(UiCommand::View));
         }
         vec![UiCommand::Handled]
@@ -75,12 +75,12 @@ impl Screen for ViewsScreen {
         hits: &mut HitAreas,
     ) {
         let (list, text) = areas(area);
-        let lines = palette::views().enumerate().map(|(index, view)| {
+        let lines = menu::views().enumerate().map(|(index, view)| {
             let is_chosen = index == self.cursor;
             let label = format!(
                 " {} {}",
                 context.theme.pointer(is_chosen),
-                palette::view_label(context, view)
+                menu::view_label(context, view)
             );
             context.line(
                 fit(&label, list.width.into(), context.theme.ellipsis()),

@@ -1,9 +1,10 @@
-//! The keys of the list of failures.
+//! The keys of the menu of failures. It is a box over the dashboard, and otherwise replaces the story.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::action::Action;
+use podlab_app::dashboard;
 use podlab_app::lab::list::{Choice, List};
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
@@ -13,12 +14,12 @@ use podlab_scenario::catalog;
 
 use super::paint::{self, Scroll};
 use crate::hit::HitAreas;
-use crate::screen::Screen;
 use crate::screen::fault::FaultPalette;
 use crate::screen::ui_command::UiCommand;
+use crate::screen::{Cover, Screen};
 use crate::screen_context::ScreenContext;
 use crate::widget::input::Input;
-use crate::widget::scroll;
+use crate::widget::{pane, scroll};
 
 const PAGE_ROWS: usize = 10;
 
@@ -29,7 +30,7 @@ pub(crate) struct FailureList {
 }
 
 impl FailureList {
-    /// With an item, the list has only what can happen to that.
+    /// What can happen to the item comes first.
     pub(crate) fn open(around: Option<TopologyItem>) -> UiCommand {
         UiCommand::Open(Box::new(Self {
             list: List::around(around),
@@ -49,13 +50,21 @@ impl FailureList {
             Some(Choice::Break(plan)) => UiCommand::Lab(LabCommand::Break(plan)),
             Some(Choice::RepairAndBreak(next)) => UiCommand::Lab(LabCommand::RepairAndBreak(next)),
             Some(Choice::Repair(plan)) => UiCommand::Lab(LabCommand::Repair(plan)),
-            Some(Choice::ShowAccount) => UiCommand::Lab(LabCommand::ShowAccount),
+            Some(Choice::ShowHistory) => UiCommand::Lab(LabCommand::ShowHistory),
+            Some(Choice::Action(action)) => {
+                return vec![UiCommand::Close, UiCommand::Action(action)];
+            }
+            Some(Choice::Restart) => return vec![UiCommand::Close, UiCommand::Restart],
             Some(Choice::Inject(fault)) => UiCommand::InjectFault(fault),
             Some(Choice::OpenHarden) => UiCommand::Visit(catalog::HARDEN.to_owned()),
             Some(Choice::OpenLab) => UiCommand::Visit(catalog::LAB.to_owned()),
         };
         vec![command]
     }
+}
+
+fn is_box(context: &ScreenContext<'_>) -> bool {
+    context.active.is_some_and(dashboard::is_shown)
 }
 
 impl Screen for FailureList {
@@ -65,6 +74,10 @@ impl Screen for FailureList {
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
         context.text("fault-title")
+    }
+
+    fn cover(&self, context: &ScreenContext<'_>) -> Cover {
+        if is_box(context) { Cover::Box { width: 90, height: 95 } } else { Cover::Whole }
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
@@ -104,6 +117,8 @@ impl Screen for FailureList {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
+        let area =
+            if is_box(context) { pane::popup(buffer, area, context.theme, "") } else { area };
         paint::pane(context, &self.list.pane(context), &self.scroll, area, buffer, hits);
     }
 

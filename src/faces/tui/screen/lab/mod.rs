@@ -1,9 +1,9 @@
 //! The two panes of [the lab](podlab_app::lab), in the place of the story.
 
-mod account;
+mod history;
 mod list;
 pub(super) mod paint;
 
-pub(crate) use account::AccountScreen;
+pub(crate) use history::HistoryScreen;
 pub(crate) use list::FailureList;
 pub(crate) use paint::pieces;

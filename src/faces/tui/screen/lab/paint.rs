@@ -360,7 +360,7 @@ impl Setter<'_> {
                 (pointer.to_owned(), Meaning::Accent)
             }
             RowLook::Survived => (pointer.to_owned(), Meaning::Good),
-            RowLook::Failure => (format!("{pointer}  "), Meaning::Text),
+            RowLook::Failure | RowLook::Command => (format!("{pointer}  "), Meaning::Text),
             RowLook::Repair => {
                 (format!("{pointer}{} ", theme.symbol(Meaning::Good)), Meaning::Good)
             }

@@ -7,7 +7,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::{Action, TimeCommand, View};
-use podlab_app::lab::account;
+use podlab_app::lab::history_pane;
 use podlab_app::lab::lanes::Lanes;
 use podlab_app::lab::report::Sentence;
 use podlab_app::lab::table::Table;
@@ -115,7 +115,7 @@ impl LanesView {
         if let Some(active) = context.active
             && active.session.lesson().is_sandbox()
         {
-            hits.seen.lab_offers = account::pane(context, active).offers;
+            hits.seen.lab_offers = history_pane::pane(context, active).offers;
             hits.seen.must_read_on = top < hidden;
         }
 

@@ -54,7 +54,7 @@ impl Learner {
 
         self.pass(3);
         let step =
-            self.app.ui.active.as_ref().unwrap().view().lab.monitor.steps().last().unwrap().clone();
+            self.scene(|scene| scene.steps().last().unwrap().clone());
         if let podlab_lab::StepKind::Script { number, .. } = step.kind {
             let progress = Progress::of(self.session().cluster(), number);
             assert!(!matches!(progress, Progress::Refused(_)), "{key} on {object}: {progress:?}");

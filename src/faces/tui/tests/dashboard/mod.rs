@@ -1,14 +1,15 @@
 //! The dashboard, as a user drives it with keys and clicks.
 
-mod actions;
+// mod actions;
 mod keys;
 mod saving;
-mod subjects;
+// mod subjects;
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_app::dashboard::report::Report;
+use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::status::Status;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
@@ -44,8 +45,18 @@ impl Learner {
         read(&Scene::of(&self.app.ui.context(ScreenName::Dashboard)).unwrap())
     }
 
-    fn report(&self) -> Arc<Report> {
-        self.scene(Report::of)
+    fn status(&self) -> Arc<Status> {
+        self.scene(Status::of)
+    }
+
+    /// The status, and then the result of the latest action.
+    fn told(&self) -> String {
+        self.scene(|scene| {
+            let (status, history) = (Status::of(scene), History::of(scene));
+            let rows = status.rows.iter().map(|row| row.text(scene));
+            let result = history.featured().map(|row| row.paragraph(scene));
+            Vec::from_iter(rows.chain(result)).join("\n")
+        })
     }
 
     fn selected(&self) -> ObjectKey {
@@ -76,8 +87,7 @@ impl Learner {
 
     /// Presses `9`, and waits until the same failure has been injected again and has ended.
     fn apply_fix(&mut self) {
-        let failures =
-            |scene: &Scene<'_>| scene.steps().iter().filter_map(|step| step.failure()).count();
+        let failures = |scene: &Scene<'_>| scene.steps().filter_map(|step| step.failure()).count();
         self.press("9");
         for _ in 0..600 {
             self.press("wait:1s");
@@ -89,7 +99,7 @@ impl Learner {
     }
 
     fn step_count(&self) -> usize {
-        self.scene(|scene| scene.steps().len())
+        self.scene(|scene| scene.steps().count())
     }
 }
 

@@ -61,7 +61,7 @@ fn check(session: &Session, workload: &str) {
         recording.requests_in(recording.period()).lost
     };
     let (live, repeated) =
-        (lost(active.view().lab.monitor.recording().unwrap()), lost(programme.recording()));
+        (lost(active.view().lab.live.recording().unwrap()), lost(programme.recording()));
     assert!(live > 100 && live.abs_diff(repeated) <= live / 10, "{live} and {repeated}\n{text}");
 }
 

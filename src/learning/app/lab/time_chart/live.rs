@@ -2,28 +2,27 @@
 //! viewed instant.
 
 use podlab_engine::SimTime;
-use podlab_lab::recording::{Fact, LaneId, Period, Recording, Subject};
+use podlab_lab::recording::{Client, Fact, LaneId, Period, Recording, Subject};
 
 use super::rows::Draft;
 use super::scale::Scale;
 use super::{Frame, Label, Look, Piece, Row, TimeChart, text};
-use crate::lab::words::count;
 use crate::locale::{Locale, LocaleExt};
 use crate::text::width;
 
-const NAME_COLUMNS: usize = 14;
+const NAME_COLUMNS: usize = 15;
 const WIDE_NAME_COLUMNS: usize = 20;
-const NOTE_COLUMNS: usize = 13;
+const NOTE_COLUMNS: usize = 9;
 /// From this width on, names get more room.
 const WIDE: usize = 100;
 const CELLS_MIN: usize = 10;
 
 pub struct LiveFrame<'a> {
     pub frame: Frame<'a>,
-    /// The row of requests follows them.
+    /// The rows of requests follow them, and may take the place of the last ones.
     pub lanes: &'a [LiveLane],
-    /// Requests that failed earlier are drawn, but not counted.
-    pub counted_from: SimTime,
+    /// How many rows there is room for.
+    pub rows: usize,
     pub now: SimTime,
 }
 
@@ -48,8 +47,9 @@ impl TimeChart {
         });
         let painter = Painter { locale, recording, scale: &scale, past };
 
-        let mut rows = Vec::from_iter(live.lanes.iter().map(|lane| painter.lane(lane)));
-        rows.push(painter.requests(live.counted_from));
+        let requests = painter.requests(live.rows.saturating_sub(live.lanes.len().min(1)).max(1));
+        let lanes = live.lanes.iter().take(live.rows.saturating_sub(requests.len()));
+        let rows = lanes.map(|lane| painter.lane(lane)).chain(requests).collect();
 
         let marks = marks.iter().map(|mark| Label {
             cell: scale.cell(mark.at).min(cells - 1),
@@ -129,30 +129,70 @@ impl Painter<'_> {
         }
     }
 
-    /// All clients in one row.
-    fn requests(&self, counted_from: SimTime) -> Row {
-        let name = self.locale.text("lab-who-requests");
-        let lanes = Vec::from_iter(self.recording.clients.iter().map(|client| client.lane));
-        if lanes.is_empty() {
+    /// One row for all clients, unless their results differ and there is room for each.
+    fn requests(&self, rows_max: usize) -> Vec<Row> {
+        let (name, clients) = (self.locale.text("lab-who-requests"), &self.recording.clients);
+        if clients.is_empty() {
             let label = self.locale.text("dashboard-lane-no-clients");
             let pieces = vec![Piece { cells: self.scale.cells, look: Look::Empty, label }];
-            return Row { pieces, ..Row::named(name) };
+            return vec![Row { pieces, ..Row::named(name) }];
         }
 
-        let since = |from| self.recording.requests_in(Period { from, to: self.past.to });
-        let lost = count(since(counted_from).lost);
-        let note = self.locale.sentence("dashboard-lane-failed", &[("count", &lost)]);
+        let each = Vec::from_iter(clients.iter().map(|client| self.cells_of(client)));
+        let row = |name, cells: &[Piece]| Row {
+            pieces: joined(cells, self.present()),
+            ..Row::named(name)
+        };
+        let has_failed = |cells: &Vec<Piece>| cells.iter().any(|cell| cell.look > Look::Served);
+        let fare_alike = each.iter().all(|cells| has_failed(cells) == has_failed(&each[0]));
+        if !fare_alike && clients.len() <= rows_max {
+            let own = |(client, cells): (&Client, &Vec<Piece>)| {
+                row(format!("{name} {}", client.address), cells)
+            };
+            return clients.iter().zip(&each).map(own).collect();
+        }
+
+        let merged = (0..self.scale.cells).map(|cell| {
+            let worst = each
+                .iter()
+                .map(|cells| &cells[cell])
+                .max_by_key(|piece| piece.look)
+                .expect("there is a client");
+            let is_partial = worst.look == Look::Failed
+                && each.iter().any(|cells| cells[cell].look != Look::Failed);
+            if is_partial {
+                Piece { cells: 1, look: Look::SomeLost, label: String::new() }
+            } else {
+                worst.clone()
+            }
+        });
+        vec![row(name.clone(), &Vec::from_iter(merged))]
+    }
+
+    fn cells_of(&self, client: &Client) -> Vec<Piece> {
+        let mut cells = self.row(&[client.lane]).1;
+        let drawn = self.present().min(cells.len());
+        let between = |from, to| client.requests_in(Period { from, to });
+
+        // A cell looks wholly failed only if all its requests have failed.
+        for (index, cell) in cells.iter_mut().enumerate().take(drawn).skip(1) {
+            let own = between(self.scale.end_of(index - 1), self.scale.end_of(index));
+            if cell.look == Look::Failed && own.lost < own.sent {
+                *cell = Piece { cells: 1, look: Look::SomeLost, label: String::new() };
+            }
+        }
 
         // The recording ends a loss only after a quiet time, but the counts show it at once.
-        let mut cells = self.row(&lanes).1;
-        let drawn = self.present().min(cells.len());
-        let after = |cell: usize| since(self.scale.end_of(cell));
+        let after = |cell: usize| between(self.scale.end_of(cell), self.past.to);
         let last_loss = (0..drawn).find(|cell| after(*cell).lost == 0);
         if let Some(last) = last_loss.filter(|cell| after(*cell).sent > 0) {
-            let served = Piece { cells: 1, look: Look::Served, label: String::new() };
-            cells[last + 1..drawn].fill(served);
+            cells[last + 1..drawn].fill(Piece {
+                cells: 1,
+                look: Look::Served,
+                label: String::new(),
+            });
         }
-        Row { pieces: joined(&cells, self.present()), note, ..Row::named(name) }
+        cells
     }
 
     /// A row with a piece for each cell. Those after the viewed instant are empty.

@@ -1,15 +1,18 @@
-//! The keys of the account, and of the programme that an experiment has in its place.
+//! The keys of the [history pane](history_pane), and of a challenge's board.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::{Action, TimeCommand};
-use podlab_app::guidance::ending;
+use podlab_app::action::Action;
+use podlab_app::dashboard::Command;
+use podlab_app::dashboard::history::{History, HistoryRow};
+use podlab_app::dashboard::scene::Scene;
 use podlab_app::guidance::shortcut::Travel;
-use podlab_app::lab::account::{self, OnEnter};
+use podlab_app::guidance::{ending, secrets};
+use podlab_app::lab::board;
+use podlab_app::lab::history_pane::{self, OnEnter};
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
-use podlab_app::lab::{board, programme};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
 use podlab_app::state::preferences::Keyboard;
@@ -22,52 +25,28 @@ use crate::screen::{Screen, object_actions};
 use crate::screen_context::ScreenContext;
 
 #[derive(Default)]
-pub(crate) struct AccountScreen {
+pub(crate) struct HistoryScreen {
     scroll: Scroll,
 }
 
-/// Shows the picture as it was at the moment that `choose` picks, given the one in view.
-fn look_at(
-    context: &ScreenContext<'_>,
-    active: &ActiveSession,
-    choose: impl FnOnce(usize) -> usize,
-) -> Vec<UiCommand> {
-    let report = programme::report(context, active).or_else(|| account::report(context));
-    let Some(report) = report else { return vec![UiCommand::Handled] };
-    let viewed = report.moment_at(active.session.now()).filter(|_| active.session.is_in_the_past());
-    match report.moments.get(choose(viewed.unwrap_or(report.moments.len()))) {
-        Some(moment) => vec![UiCommand::Time(TimeCommand::LookAt(moment.seen_at()))],
-        None => vec![UiCommand::Lab(LabCommand::ReturnToPresent)],
-    }
-}
+/// A click chooses a row. In an experiment, so do its number and the arrows.
+fn choose_row(action: &Action, context: &ScreenContext<'_>) -> Option<Vec<UiCommand>> {
+    let scene = Scene::of(context)?;
+    let (history, is_experiment) =
+        (History::of(&scene), scene.active.view().lab.programme().is_some());
+    let (count, chosen) = (history.rows.len(), history_pane::chosen(&scene, &history));
 
-/// What a key does in a programme; `None` if it does the same as in an account.
-fn in_programme(
-    action: &Action,
-    context: &ScreenContext<'_>,
-    active: &ActiveSession,
-) -> Option<Vec<UiCommand>> {
-    let programme = programme::shown(active)?;
-    let (count, chosen) = (programme.items.len(), programme::chosen(active, programme));
-
-    let entry = match *action {
-        Action::Select(index) if index >= count => {
-            return Some(look_at(context, active, |_| index - count));
-        }
+    let index = match *action {
         Action::Select(index) => index,
+        _ if !is_experiment => return None,
         Action::Answer(index) if index < count => index,
-        Action::Answer(_) => return Some(Vec::new()),
         Action::Left => chosen.unwrap_or(count).saturating_sub(1),
-        Action::Right => chosen.map_or(0, |it| it + 1),
-        Action::EditExperiment => return Some(vec![UiCommand::Lab(LabCommand::Edit)]),
-        Action::OpenLesson => {
-            return Some(vec![UiCommand::open_next(ending::next_lesson(context)?, context.locale)]);
-        }
+        Action::Right => chosen.map_or(0, |index| index + 1),
         _ => return None,
     };
-    let has_begun = programme.items.get(entry).is_some_and(|item| item.has_begun());
+    let has_begun = history.rows.get(index).is_some_and(HistoryRow::has_begun);
     Some(vec![if has_begun {
-        UiCommand::Lab(LabCommand::ChooseEntry(entry))
+        UiCommand::Lab(LabCommand::ChooseRow(index))
     } else {
         UiCommand::Handled
     }])
@@ -97,35 +76,44 @@ fn on_board(
     Some(vec![UiCommand::Lab(LabCommand::Board(command))])
 }
 
-impl Screen for AccountScreen {
+impl Screen for HistoryScreen {
     fn name(&self) -> ScreenName {
         ScreenName::Account
     }
 
     fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text("lab-what-happened")
+        context.text("history-title")
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let Some(active) = context.active else { return Vec::new() };
-        if let Some(commands) = on_board(action, active, &mut self.scroll)
-            .or_else(|| in_programme(action, context, active))
+        if let Some(commands) =
+            on_board(action, active, &mut self.scroll).or_else(|| choose_row(action, context))
         {
             return commands;
         }
 
         let lab = &active.view().lab;
         let command = match action {
-            Action::Select(index) => return look_at(context, active, |_| *index),
             Action::Left | Action::Right
                 if lab.protection.as_ref().is_some_and(|it| it.reading().is_some()) =>
             {
                 UiCommand::Lab(LabCommand::TurnDial { is_up: *action == Action::Right })
             }
-            Action::Left => return look_at(context, active, |viewed| viewed.saturating_sub(1)),
-            Action::Right => return look_at(context, active, |viewed| viewed + 1),
+            Action::Left => UiCommand::Dashboard(Command::PreviousEvent),
+            Action::Right if active.session.is_in_the_past() => {
+                UiCommand::Dashboard(Command::NextEvent)
+            }
+            Action::Right => UiCommand::Lab(LabCommand::ReturnToPresent),
+            Action::EditExperiment if lab.programme().is_some() => UiCommand::Lab(LabCommand::Edit),
+            Action::OpenLesson
+                if lab.programme().is_some()
+                    && let Some(next) = ending::next_lesson(context) =>
+            {
+                UiCommand::open_next(next, context.locale)
+            }
             _ if self.scroll.handle(action) => UiCommand::Handled,
-            Action::Enter => match account::on_enter(context, active) {
+            Action::Enter => match history_pane::on_enter(context, active) {
                 Some(OnEnter::ReturnToPresent) => UiCommand::Lab(LabCommand::ReturnToPresent),
                 Some(OnEnter::Skip) => UiCommand::Lab(LabCommand::Skip),
                 Some(OnEnter::Apply) => UiCommand::Lab(LabCommand::ApplyProtection),
@@ -136,7 +124,7 @@ impl Screen for AccountScreen {
                 }
             },
             Action::Answer(index)
-                if account::comparison(lab).is_some_and(|it| *index < it.alternatives.len()) =>
+                if lab.comparison().is_some_and(|it| *index < it.alternatives.len()) =>
             {
                 UiCommand::Lab(LabCommand::ShowProtection(*index))
             }
@@ -151,18 +139,18 @@ impl Screen for AccountScreen {
                 }
             }
             Action::RunAgain | Action::SaveRun | Action::SaveReport
-                if account::is_secret(&active.session) =>
+                if secrets::hides_results(&active.session) =>
             {
                 UiCommand::Handled
             }
             Action::RunAgain => UiCommand::Lab(LabCommand::RunAgain),
             Action::SaveRun => UiCommand::Lab(LabCommand::Save(Saved::Experiment)),
             Action::SaveReport => UiCommand::Lab(LabCommand::Save(Saved::Report)),
-            Action::OpenLesson => account::lesson(context, active)
+            Action::OpenLesson => history_pane::lesson(context, active)
                 .map_or(UiCommand::Handled, |it| UiCommand::Visit(it.to_owned())),
             Action::Why | Action::Describe | Action::Yaml => {
                 let target = lab.plan().and_then(|plan| plan.target.as_ref());
-                let about = target.or_else(|| lab.follower.account()?.focus.as_ref());
+                let about = target.or_else(|| lab.live.last_failure()?.account()?.focus.as_ref());
                 return about
                     .map_or_else(Vec::new, |key| object_actions::commands(action, key, context));
             }
@@ -179,11 +167,18 @@ impl Screen for AccountScreen {
         hits: &mut HitAreas,
     ) {
         if let Some(active) = context.active {
-            paint::pane(context, &account::pane(context, active), &self.scroll, area, buffer, hits);
+            paint::pane(
+                context,
+                &history_pane::pane(context, active),
+                &self.scroll,
+                area,
+                buffer,
+                hits,
+            );
         }
     }
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
-        Some(Content::Document(account::pane(context, context.active?).into_document(context)))
+        Some(Content::Document(history_pane::pane(context, context.active?).into_document(context)))
     }
 }

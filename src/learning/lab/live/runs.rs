@@ -6,9 +6,8 @@ use podlab_cluster::Cluster;
 use podlab_scenario::failure::{Cost, Plan, Repeat};
 
 use super::setup::{Difference, Setup};
-use crate::account::Outcome;
+use crate::account::{Account, Outcome};
 use crate::comparison::Scale;
-use crate::watch::Watch;
 
 /// The oldest are forgotten.
 const RUNS_MAX: usize = 100;
@@ -64,24 +63,32 @@ impl Runs {
         self.before_last = Some(Arc::clone(before));
     }
 
-    /// Notes how far the last run has come. `earlier` is the cluster at the observation before.
-    pub(super) fn note(&mut self, watch: &Watch, earlier: Option<&Cluster>, cluster: &Cluster) {
-        let is_watched =
-            |run: &&mut Run| watch.plan.as_ref().is_some_and(|it| Arc::ptr_eq(it, &run.plan));
-        let Some((run, account)) = self.all.last_mut().filter(is_watched).zip(watch.account())
-        else {
-            return;
-        };
+    /// Notes that the last run has struck. `earlier` is the cluster at the observation before, and
+    /// `done` the one in which its commands have ended. The first call returns what differs from the
+    /// run of the same failure before it.
+    pub(super) fn note_strike(
+        &mut self,
+        earlier: Option<&Cluster>,
+        done: Option<&Cluster>,
+    ) -> Option<Vec<Difference>> {
+        let (run, older) = self.all.split_last_mut()?;
+        if run.left.is_none() {
+            run.left = done.map(|cluster| Setup::of(cluster).into());
+        }
+        if run.struck.is_some() {
+            return None;
+        }
 
-        if run.struck.is_none() {
-            let prepared = earlier.filter(|_| !run.plan.failure.prepare.is_empty());
-            run.struck =
-                Some(prepared.map_or_else(|| Arc::clone(&run.before), |it| Setup::of(it).into()));
-        }
-        if run.left.is_none() && watch.has_struck() {
-            run.left = Some(Setup::of(cluster).into());
-        }
-        if run.outcome.is_none() && account.ending().is_some() {
+        let prepared = earlier.filter(|_| !run.plan.failure.prepare.is_empty());
+        let struck = prepared.map_or_else(|| Arc::clone(&run.before), |it| Setup::of(it).into());
+        let previous = older.iter().rfind(|other| other.plan.failure.name == run.plan.failure.name);
+        let struck = run.struck.insert(struck);
+        Some(previous?.struck.as_ref()?.differences(struck))
+    }
+
+    pub(super) fn note_account(&mut self, plan: &Arc<Plan>, account: &Account) {
+        let run = self.all.iter_mut().rfind(|run| Arc::ptr_eq(&run.plan, plan));
+        if let Some(run) = run.filter(|run| run.outcome.is_none() && account.ending().is_some()) {
             run.outcome = Some(account.outcome.clone());
         }
     }
@@ -99,7 +106,8 @@ impl Runs {
 
     /// What the learner has changed since the last run. That differs both from what the failure has
     /// left, and from what its repair brings back.
-    pub(super) fn edits(&self, now: &Cluster) -> Vec<Difference> {
+    #[must_use]
+    pub fn edits(&self, now: &Cluster) -> Vec<Difference> {
         let Some(Run { before, left: Some(left), .. }) = self.all.last() else { return Vec::new() };
         let now = Setup::of(now);
         let since_before = before.differences(&now);
@@ -118,15 +126,11 @@ impl Runs {
     }
 
     /// The commands that repair a failure, and keep what the learner has changed since.
-    pub(super) fn repair(&self, plan: &Arc<Plan>, now: &Cluster) -> Vec<String> {
-        let own = self.all.iter().position(|run| Arc::ptr_eq(&run.plan, plan));
-        let beside_edit = own.and_then(|own| {
-            let last = self.all[own..].iter().rfind(|run| run.plan.is_like(plan))?;
-            last.left.as_ref()?.repair_beside_edit(
-                &plan.site.workload_key()?,
-                &self.all[own].before,
-                now,
-            )
+    #[must_use]
+    pub fn repair(&self, plan: &Arc<Plan>, now: &Cluster) -> Vec<String> {
+        let own = self.all.iter().find(|run| Arc::ptr_eq(&run.plan, plan));
+        let beside_edit = own.and_then(|run| {
+            run.left.as_ref()?.repair_beside_edit(&plan.site.workload_key()?, &run.before, now)
         });
         match beside_edit {
             Some(command) => plan.rolling_back_by(&command).commands(&plan.failure.undo),

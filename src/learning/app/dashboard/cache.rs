@@ -1,0 +1,54 @@
+//! Keeps what is too slow to work out for every frame.
+
+use std::sync::{Arc, Mutex, PoisonError};
+
+use podlab_engine::SimTime;
+use podlab_scenario::Language;
+use podlab_session::session::Branch;
+
+use super::scene::Scene;
+use crate::symbols::Symbols;
+
+/// While time runs, a value is worked out again after this much of it.
+const LIFETIME_MICROS: u64 = 250_000;
+
+/// `K` is what the value depends on, besides the cluster and the language.
+pub(super) struct Cache<K, V>(Mutex<Option<(Key<K>, Arc<V>)>>);
+
+#[derive(PartialEq)]
+struct Key<K> {
+    branch: Branch,
+    moment: u64,
+    recorded_until: Option<SimTime>,
+    is_secret: bool,
+    language: Language,
+    symbols: Symbols,
+    own: K,
+}
+
+impl<K, V> Default for Cache<K, V> {
+    fn default() -> Self {
+        Self(Mutex::new(None))
+    }
+}
+
+impl<K: PartialEq, V> Cache<K, V> {
+    pub(super) fn get(&self, scene: &Scene<'_>, own: K, work_out: impl FnOnce() -> V) -> Arc<V> {
+        let now = scene.now().as_micros();
+        let key = Key {
+            branch: Branch::of(&scene.active.session),
+            moment: if scene.active.is_running() { now - now % LIFETIME_MICROS } else { now },
+            recorded_until: scene.recording().map(|recording| recording.until),
+            is_secret: scene.is_secret(),
+            language: scene.context.language(),
+            symbols: scene.context.symbols,
+            own,
+        };
+
+        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        match &*cached {
+            Some((known, value)) if *known == key => Arc::clone(value),
+            _ => Arc::clone(&cached.insert((key, Arc::new(work_out()))).1),
+        }
+    }
+}

@@ -1,0 +1,347 @@
+//! History: what the user and the timeline have done, and what each action was measured to cause.
+//!
+//! It is in the past tense, and says nothing about the present. [The status](super::status) does.
+
+use podlab_engine::SimTime;
+use podlab_lab::recording::Requests;
+use podlab_lab::{HarmKind, Item, Standing, Step, Unmeasured};
+use podlab_scenario::failure::{Plan, Purpose};
+use podlab_scenario::fault_syntax;
+use podlab_scenario::schedule::Deed;
+
+use super::scene::Scene;
+use crate::lab::report::Sentence;
+use crate::lab::{headline, results, runs, words};
+use crate::locale::{LocaleExt, minutes_and_seconds};
+use crate::symbols::Meaning;
+
+pub struct History<'a> {
+    /// Oldest first, with the entries of the timeline that are still to come.
+    pub rows: Vec<HistoryRow<'a>>,
+    /// The requests of the whole recording, up to the viewed instant.
+    pub total: Requests,
+}
+
+pub struct HistoryRow<'a> {
+    /// From 1.
+    pub number: usize,
+    pub at: SimTime,
+    pub item: &'a Item,
+    /// At the viewed instant.
+    pub standing: Standing,
+    pub impact: Impact,
+}
+
+/// The failed requests that an action has caused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Impact {
+    /// It is a repair or a check, or no request could have shown an impact.
+    None,
+    /// The replays that separate it from other actions have not finished, or are too expensive.
+    Unknown,
+    Count(u64),
+    /// A failure that was injected again.
+    Compared {
+        before: u64,
+        after: u64,
+    },
+}
+
+impl<'a> History<'a> {
+    /// It is empty while causes are secret.
+    #[must_use]
+    pub fn of(scene: &Scene<'a>) -> Self {
+        let (live, now) = (&scene.active.view.lab.live, scene.now());
+        let mut items = live.history();
+        items.retain(|item| {
+            !scene.is_secret() && (item.step().is_none() || live.time_of(item) <= now)
+        });
+
+        let row = |(index, item): (usize, &&'a Item)| {
+            let (item, at) = (*item, live.time_of(item));
+            let standing = match item.standing() {
+                _ if at > now => Standing::Coming,
+                Standing::Finished | Standing::Repaired
+                    if scene.active.session.is_in_the_past()
+                        && item.closed_at().is_none_or(|end| now < end) =>
+                {
+                    Standing::Settling
+                }
+                standing => standing,
+            };
+            let earlier_at = item.retry.as_ref().and_then(|retry| retry.earlier_at);
+            let earlier = items
+                .iter()
+                .find(|other| other.step().is_some_and(|step| Some(step.at) == earlier_at));
+            let impact = match (earlier.map(|earlier| impact(scene, earlier)), impact(scene, item))
+            {
+                _ if standing == Standing::Coming => Impact::None,
+                (Some(Impact::Count(before)), Impact::Count(after)) => {
+                    Impact::Compared { before, after }
+                }
+                (_, own) => own,
+            };
+            HistoryRow { number: index + 1, at, item, standing, impact }
+        };
+
+        let total = scene
+            .recording()
+            .map(|recording| recording.requests_in(scene.period_since(recording.from)));
+        Self { rows: items.iter().enumerate().map(row).collect(), total: total.unwrap_or_default() }
+    }
+
+    /// The last row that has begun.
+    #[must_use]
+    pub fn latest(&self) -> Option<&HistoryRow<'a>> {
+        self.rows.iter().rfind(|row| row.standing != Standing::Coming)
+    }
+
+    /// The row whose result is shown below the status. A repair or a check gives way to its failure.
+    #[must_use]
+    pub fn featured(&self) -> Option<&HistoryRow<'a>> {
+        let begun = || self.rows.iter().filter(|row| row.standing != Standing::Coming);
+        let latest = self.latest()?;
+        let repaired = latest
+            .item
+            .step()
+            .filter(|step| step.is_repair() && latest.standing != Standing::Refused)
+            .and_then(|step| begun().rfind(|row| row.item.repaired_at() == Some(step.at)));
+        let has_failed = latest.item.verdicts().iter().any(|verdict| !verdict.is_met());
+        let acted = || begun().rfind(|row| !row.item.only_looks()).filter(|_| !has_failed);
+        repaired.or_else(acted).or(Some(latest))
+    }
+
+    /// `33 of 451 requests failed in total`; `None` without any request.
+    #[must_use]
+    pub fn total_text(&self, scene: &Scene<'_>, id: &str) -> Option<String> {
+        let [lost, sent] = [self.total.lost, self.total.sent].map(words::count);
+        (self.total.sent > 0)
+            .then(|| scene.context.sentence(id, &[("lost", &lost), ("sent", &sent)]))
+    }
+}
+
+fn is_measured(scene: &Scene<'_>, item: &Item) -> bool {
+    !item.is_unattributed && (item.is_final() || !scene.active.view.lab.live.is_behind())
+}
+
+fn impact(scene: &Scene<'_>, item: &Item) -> Impact {
+    let is_part_of_other =
+        item.step().is_some_and(Step::is_repair) && item.is_final() && item.account().is_none();
+    if item.only_looks()
+        || item.error().is_some()
+        || is_part_of_other
+        || scene.recording().is_some_and(|it| it.clients.is_empty())
+    {
+        return Impact::None;
+    }
+    match item
+        .account()
+        .filter(|_| is_measured(scene, item))
+        .map(|account| account.outcome.requests_lost.value())
+    {
+        None => Impact::Unknown,
+        Some(Ok(count)) => Impact::Count(count),
+        Some(Err(Unmeasured::Hidden)) => Impact::None,
+        Some(Err(_)) => Impact::Count(0),
+    }
+}
+
+impl HistoryRow<'_> {
+    #[must_use]
+    pub fn has_begun(&self) -> bool {
+        self.standing != Standing::Coming
+    }
+
+    /// `#2 0:14`
+    #[must_use]
+    pub fn label(&self, scene: &Scene<'_>) -> String {
+        format!(
+            "#{} {}",
+            self.number,
+            minutes_and_seconds(self.at.since(scene.active.session.cluster_arrived_at()))
+        )
+    }
+
+    /// What was done, such as `wrong selector: web`.
+    #[must_use]
+    pub fn title(&self, scene: &Scene<'_>) -> String {
+        let (context, item) = (&scene.context, self.item);
+        let title = match (item.plan(), item.step(), &item.cue.deed) {
+            (Some(plan), ..) if item.retry.is_some() => {
+                context.sentence("history-retry", &[("title", &title_of(scene, plan))])
+            }
+            (Some(plan), ..) => title_of(scene, plan),
+            (None, Some(step), _) if let Some(plan) = repaired_plan(scene, step) => {
+                context.sentence("history-repair", &[("title", &title_of(scene, plan))])
+            }
+            (None, Some(step), _) if step.purpose() == Some(&Purpose::Protect) => {
+                context.text("history-fix")
+            }
+            (None, Some(_), Deed::Fault(fault)) => {
+                format!("fault {}", fault_syntax::to_text(fault))
+            }
+            (None, Some(_), Deed::Change(commands)) => commands.join("; "),
+            (None, Some(step), _) => step.failure().unwrap_or_default().to_owned(),
+            (None, None, _) => match scene.active.view.lab.timeline() {
+                Some(timeline) => results::title(context.locale, timeline, item),
+                None => String::new(),
+            },
+        };
+        scene.printable(&title)
+    }
+
+    /// `active`, or how it has ended.
+    #[must_use]
+    pub fn state(&self, scene: &Scene<'_>) -> Sentence {
+        let say = |id, meaning| Sentence::new(scene.context.text(id), meaning);
+        let outcome = self
+            .item
+            .account()
+            .filter(|_| !self.item.is_unattributed)
+            .map(|account| &account.outcome);
+        let verdicts = self.item.verdicts();
+        match self.standing {
+            Standing::Coming => say("history-coming", Meaning::Muted),
+            Standing::Refused => say("history-refused", Meaning::Bad),
+            _ if self.item.is_over() && verdicts.iter().any(|verdict| !verdict.is_met()) => {
+                say("history-unmet", Meaning::Bad)
+            }
+            Standing::Running => say("history-running", Meaning::Busy),
+            Standing::Active => say("history-active", Meaning::Bad),
+            _ if outcome.is_some_and(|outcome| outcome.has(&HarmKind::DataLost)) => {
+                say("dashboard-lane-data-lost", Meaning::Bad)
+            }
+            Standing::Settling => say("history-settling", Meaning::Muted),
+            _ if !verdicts.is_empty() && self.item.is_over() => say("history-met", Meaning::Good),
+            Standing::Repaired => say("history-repaired", Meaning::Good),
+            Standing::Finished => say("history-finished", Meaning::Muted),
+        }
+    }
+
+    /// `27`, `6 → 0` or `…`
+    #[must_use]
+    pub fn figure(&self, scene: &Scene<'_>) -> String {
+        let symbols = scene.context.symbols;
+        match self.impact {
+            Impact::None => String::new(),
+            Impact::Unknown => symbols.ellipsis().to_owned(),
+            Impact::Count(count) => words::count(count),
+            Impact::Compared { before, after } => {
+                format!(
+                    "{} {} {}",
+                    words::count(before),
+                    symbols.pick("→", "->"),
+                    words::count(after)
+                )
+            }
+        }
+    }
+
+    /// `active, 27 failed`
+    #[must_use]
+    pub fn brief(&self, scene: &Scene<'_>) -> String {
+        let (state, figure) = (self.state(scene).text, self.figure(scene));
+        match self.impact {
+            Impact::None | Impact::Unknown => state,
+            _ => scene
+                .context
+                .sentence("history-state-and-figure", &[("state", &state), ("figure", &figure)]),
+        }
+    }
+
+    /// `#2 0:14 wrong selector: web (active, 27 failed)`
+    #[must_use]
+    pub fn line(&self, scene: &Scene<'_>) -> String {
+        let values = [
+            ("label", &*self.label(scene)),
+            ("title", &self.title(scene)),
+            ("brief", &self.brief(scene)),
+        ];
+        scene.context.sentence("history-line", &values)
+    }
+
+    /// Its result in the words of `podlab run`.
+    #[must_use]
+    pub fn result(&self, scene: &Scene<'_>) -> Vec<Sentence> {
+        let (locale, item) = (scene.context.locale, self.item);
+        let mut sentences = Vec::from_iter(self.comparison(scene));
+        if let Some(error) = item.refusal.clone().or_else(|| item.error().map(ToString::to_string))
+        {
+            sentences.push(Sentence::new(
+                locale.sentence("lab-refused", &[("error", &error)]),
+                Meaning::Bad,
+            ));
+        } else if item.is_preparing() {
+            sentences.push(Sentence::new(locale.text("lab-preparing"), Meaning::Busy));
+        } else if let Some((account, recording)) = item.account().zip(scene.recording()) {
+            if is_measured(scene, item) && !item.only_looks() {
+                sentences
+                    .extend(headline::result(locale, item.plan(), account, recording).concat());
+            }
+        } else if let Some(timeline) =
+            scene.active.view.lab.timeline().filter(|_| item.checked().is_some())
+        {
+            sentences.extend(results::report(locale, timeline, item).result);
+        }
+
+        if item.is_over() && item.account().is_some() {
+            sentences.extend(
+                item.verdicts().iter().map(|verdict| results::verdict_sentence(locale, verdict)),
+            );
+        }
+        sentences.iter_mut().for_each(|sentence| sentence.text = scene.printable(&sentence.text));
+        sentences
+    }
+
+    /// Its number, what was done, and its result.
+    #[must_use]
+    pub fn paragraph(&self, scene: &Scene<'_>) -> String {
+        let result = Vec::from_iter(
+            self.result(scene).into_iter().map(|sentence| sentence.text.replace('`', "")),
+        );
+        let heading = format!("{} {}", self.label(scene), self.title(scene));
+        match result.is_empty() {
+            true => heading,
+            false => scene.context.sentence(
+                "status-with-detail",
+                &[("summary", &heading), ("detail", &result.join(" "))],
+            ),
+        }
+    }
+
+    /// What a fix has changed, and the failed requests before and after it.
+    fn comparison(&self, scene: &Scene<'_>) -> Option<Sentence> {
+        let (retry, plan) = self.item.retry.as_ref().zip(self.item.plan())?;
+        let Impact::Compared { before, after } = self.impact else { return None };
+        let changes = runs::differences(scene.context.locale, &retry.changes, plan);
+        let id = if changes.is_empty() { "history-compared" } else { "history-compared-with" };
+        let text =
+            scene.context.sentence(id, &[("changes", &changes), ("figure", &self.figure(scene))]);
+        let is_better = after < before && self.item.is_over();
+        Some(Sentence::new(text, if is_better { Meaning::Good } else { Meaning::Text }))
+    }
+}
+
+/// The failure that a step repairs.
+fn repaired_plan<'a>(scene: &Scene<'a>, step: &Step) -> Option<&'a Plan> {
+    let mut actions = scene.active.view.lab.live.actions();
+    actions.rfind(|item| step.is_repair() && item.repaired_at() == Some(step.at))?.plan()
+}
+
+fn title_of(scene: &Scene<'_>, plan: &Plan) -> String {
+    let (context, id) = (&scene.context, format!("dashboard-action-{}", plan.failure.name));
+    let action = if context.locale.has(&id) {
+        context.text(&id)
+    } else {
+        words::title(context.locale, &plan.failure).to_owned()
+    };
+    let target = match plan.single_pod() {
+        Some(pod) => scene.pod_name(&pod, plan.target.as_ref().unwrap_or(&pod)),
+        None => {
+            return plan.target.as_ref().map_or(action.clone(), |key| {
+                context.sentence("history-action", &[("action", &action), ("name", &key.name)])
+            });
+        }
+    };
+    context.sentence("history-action", &[("action", &action), ("name", &target)])
+}

@@ -1,0 +1,214 @@
+//! Now: what is wrong in the cluster at the viewed instant, with one row for each root cause.
+//!
+//! It knows nothing of the user's actions, so a key, a typed command and a scenario that have the
+//! same effect give the same status.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `grouping` | puts each [problem](podlab_picture::problem) under its cause, which comes from *why* |
+//! | `wording` `masters` | one group in words |
+//! | `quotation` | what Kubernetes or a container says about it |
+
+mod grouping;
+mod masters;
+mod quotation;
+mod wording;
+
+use std::sync::Arc;
+
+use podlab_engine::Sort;
+use podlab_lab::recording::Subject;
+use podlab_model::ObjectKey;
+
+use super::scene::Scene;
+use crate::lab::draft::{self, Mistake};
+use crate::symbols::Meaning;
+use crate::web::content::Remark;
+pub use quotation::Quotation;
+
+pub struct Status {
+    /// The worst first.
+    pub rows: Vec<StatusRow>,
+    /// `None` unless requests are failing.
+    pub rate: Option<FailureRate>,
+    is_empty_cluster: bool,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct StatusRow {
+    pub severity: Severity,
+    /// What is wrong and what follows from it, such as `web cannot reach db, so requests to /order fail`.
+    pub summary: String,
+    /// Why, or what happens next.
+    pub detail: Option<String>,
+    pub quotation: Option<Quotation>,
+    /// Where the cause is. A click on the row selects the first.
+    pub causes: Vec<ObjectKey>,
+    /// What suffers from it.
+    pub affected: Vec<ObjectKey>,
+    /// The names of the clients whose requests fail or are slow because of it.
+    pub clients: Vec<Arc<str>>,
+    /// The lanes of the chart, the most important first.
+    pub(super) lanes: Vec<Subject>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Severity {
+    #[default]
+    Failure,
+    Warning,
+    /// A Pod stops or starts, and nothing is in its way. That is not a problem.
+    Progress,
+}
+
+/// In requests per second, of all clients.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FailureRate {
+    pub failed: u64,
+    pub sent: u64,
+}
+
+impl Status {
+    #[must_use]
+    pub fn of(scene: &Scene<'_>) -> Arc<Self> {
+        let mistake = scene.active.view.lab.draft.mistake.as_ref();
+        let cache = &scene.active.view.dashboard.status;
+        cache.get(scene, mistake.map(|mistake| mistake.message.clone()), || {
+            Self::work_out(scene, mistake)
+        })
+    }
+
+    fn work_out(scene: &Scene<'_>, mistake: Option<&Mistake>) -> Self {
+        let groups = grouping::groups(scene);
+        let mut rows = Vec::from_iter(groups.iter().map(|group| wording::row(scene, group)));
+        rows.stable_sort_by_key(|row| (row.severity, row.clients.is_empty()));
+        rows.splice(..0, mistake.map(|mistake| of_mistake(scene, mistake)));
+
+        let clients = || scene.picture.clients();
+        let rate = FailureRate {
+            failed: clients().map(|client| client.lost_per_second()).sum(),
+            sent: clients().map(|client| u64::from(client.rate)).sum(),
+        };
+        let is_empty_cluster =
+            scene.picture.bands.iter().all(|band| band.is_system || band.groups.is_empty());
+        Self { rows, rate: (rate.failed > 0).then_some(rate), is_empty_cluster }
+    }
+
+    /// There is no other good news.
+    #[must_use]
+    pub fn is_healthy(&self) -> bool {
+        self.rows.is_empty()
+    }
+
+    #[must_use]
+    pub fn problem_count(&self) -> usize {
+        self.rows.iter().filter(|row| row.severity != Severity::Progress).count()
+    }
+
+    /// The index of the row about the selected object, or else of the worst.
+    #[must_use]
+    pub fn highlighted(&self, scene: &Scene<'_>) -> Option<usize> {
+        let owner = scene.selected.as_ref().and_then(|key| scene.workload(key)).map(|it| &it.id.0);
+        let is_selected =
+            |key: &ObjectKey| Some(key) == scene.selected.as_ref() || Some(key) == owner;
+
+        let rows = &self.rows
+            [..if self.problem_count() > 0 { self.problem_count() } else { self.rows.len() }];
+        let own = rows.iter().position(|row| row.causes.iter().any(is_selected));
+        let affected = || rows.iter().position(|row| row.affected.iter().any(is_selected));
+        let has_mistake = scene.active.view.lab.draft.mistake.is_some();
+        own.or_else(affected).filter(|_| !has_mistake).or((!rows.is_empty()).then_some(0))
+    }
+
+    /// `Now`, or `Now: 3 problems`.
+    #[must_use]
+    pub fn title(&self, scene: &Scene<'_>) -> String {
+        scene.context.locale.with("status-title", &[("count", self.problem_count().into())])
+    }
+
+    /// That everything is healthy, or how many requests fail.
+    #[must_use]
+    pub fn verdict(&self, scene: &Scene<'_>) -> Option<(String, Meaning)> {
+        if self.is_healthy() {
+            let id = if self.is_empty_cluster { "status-empty" } else { "status-healthy" };
+            return Some((scene.context.text(id), Meaning::Good));
+        }
+        let FailureRate { failed, sent } = self.rate?;
+        let text = scene
+            .context
+            .locale
+            .with("status-rate", &[("failed", failed.into()), ("sent", sent.into())]);
+        Some((text, if failed == sent { Meaning::Bad } else { Meaning::Warning }))
+    }
+
+    /// The whole status in one line: its worst row, and how many more problems there are.
+    #[must_use]
+    pub fn headline(&self, scene: &Scene<'_>) -> Remark {
+        let Some(worst) = self.rows.first() else {
+            return Remark { text: scene.context.text("status-healthy"), meaning: Meaning::Good };
+        };
+        let values = [
+            ("text", worst.text(scene).into()),
+            ("count", self.problem_count().saturating_sub(1).into()),
+        ];
+        Remark {
+            text: scene.context.locale.with("status-with-more", &values),
+            meaning: worst.severity.meaning(),
+        }
+    }
+
+    /// What to do first, for a healthy cluster without a history.
+    #[must_use]
+    pub fn invitation(&self, scene: &Scene<'_>) -> String {
+        scene.context.text(if self.is_empty_cluster {
+            "status-invitation-empty"
+        } else {
+            "status-invitation"
+        })
+    }
+}
+
+impl StatusRow {
+    /// The summary, and then the detail.
+    #[must_use]
+    pub fn text(&self, scene: &Scene<'_>) -> String {
+        match &self.detail {
+            Some(detail) => scene
+                .context
+                .sentence("status-with-detail", &[("summary", &self.summary), ("detail", detail)]),
+            None => self.summary.clone(),
+        }
+    }
+}
+
+impl Severity {
+    #[must_use]
+    pub fn meaning(self) -> Meaning {
+        match self {
+            Self::Failure => Meaning::Bad,
+            Self::Warning => Meaning::Warning,
+            Self::Progress => Meaning::Busy,
+        }
+    }
+}
+
+/// The edited file of an experiment does not load.
+fn of_mistake(scene: &Scene<'_>, mistake: &Mistake) -> StatusRow {
+    let (summary, advice) = if mistake.is_on_disk {
+        (
+            mistake.message.clone(),
+            mistake.hint.clone().unwrap_or_else(|| scene.context.text("saved-file-mistake")),
+        )
+    } else {
+        let line = String::from_iter(mistake.line.map(|line| format!(":{line}")));
+        (
+            format!("{}{line}: {}", draft::FILE, mistake.message),
+            scene.context.text("dashboard-mistake"),
+        )
+    };
+    StatusRow {
+        summary: scene.printable(&summary),
+        detail: Some(scene.printable(&advice)),
+        ..StatusRow::default()
+    }
+}

@@ -1,0 +1,402 @@
+//! Everything in a picture that needs attention. This is the one list of what is wrong: the
+//! dashboard groups it by cause, and the sentence below a lesson's picture tells its first entry.
+//!
+//! It reads only the picture, so it knows nobody's actions and cannot give a secret away.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use podlab_cluster::{ComponentName, EndedRequest};
+use podlab_engine::{SimDuration, SimTime, Sort};
+
+use crate::Picture;
+use crate::access::Subject;
+use crate::claim::{Claim, DiskFault};
+use crate::client::{Client, Loss};
+use crate::control_plane::{Ailment, PARTS, Quorum};
+use crate::forbidden::Forbidden;
+use crate::lane::{NodeState, Power};
+use crate::mark::{Id, Mark};
+use crate::obstacle::Obstacle;
+use crate::pod::PodCard;
+use crate::service::Gap;
+use crate::workload::{Denial, Progress, Workload};
+
+/// A Pod in a crash loop is ready now and then, but not for this long.
+const STABLE_TIME: SimDuration = SimDuration::from_secs(10);
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
+pub enum Problem {
+    NoQuorum(Quorum),
+    /// This part of the control plane works on no machine.
+    Idle(ComponentName),
+    Ailing {
+        part: ComponentName,
+        machine: Arc<str>,
+        ailment: Ailment,
+    },
+    /// It is off or cut off, or a part of the control plane does not work on it.
+    Master {
+        machine: Arc<str>,
+    },
+    Losing {
+        client: Arc<str>,
+        extent: Extent,
+        /// `None` in a picture that keeps a secret.
+        loss: Option<Loss>,
+        obstacle: Option<Obstacle>,
+    },
+    /// None of its recent requests has ended.
+    Unanswered {
+        client: Arc<str>,
+    },
+    /// A picture has no history, so only a caller with a recording can tell.
+    Slow {
+        client: Arc<str>,
+    },
+    Forbidden {
+        subject: Subject,
+        forbidden: Forbidden,
+    },
+    NoDisk {
+        pod: Id,
+        fault: DiskFault,
+    },
+    /// It is full, lost or being deleted.
+    Claim {
+        claim: Id,
+    },
+    /// The node is off or cut off, and the API server still calls it ready.
+    Unnoticed {
+        node: Id,
+        power: Power,
+    },
+    NodeNotReady {
+        node: Id,
+        pods: u32,
+    },
+    /// It is cordoned, or short of disk, memory or processes.
+    Restricted {
+        node: Id,
+    },
+    QuotaFull {
+        quota: Id,
+    },
+    Denied {
+        workload: Id,
+        denial: Denial,
+    },
+    /// With the STATUS column of kubectl.
+    Failing {
+        pod: Id,
+        status: String,
+    },
+    /// `has_reasons`: the lanes say why.
+    Unscheduled {
+        pod: Id,
+        has_reasons: bool,
+    },
+    /// It has a node, and is starting or has stopped being ready.
+    Unready {
+        pod: Id,
+    },
+    /// It has restarted several times, and has only just become ready again.
+    Unstable {
+        pod: Id,
+    },
+    Terminating {
+        pod: Id,
+    },
+    JobFailed {
+        job: Id,
+        reason: Option<String>,
+    },
+    /// A deleted namespace waits for finalizers.
+    Held {
+        namespace: Id,
+    },
+    LeadsNowhere {
+        service: Id,
+    },
+    /// It is called and does not exist, or a port on the way is closed.
+    Misrouted {
+        service: Id,
+    },
+    /// The latest call of a Pod to a Service has failed.
+    Call {
+        pod: Id,
+        service: Id,
+        url: String,
+    },
+    Lacking {
+        workload: Id,
+        missing: u32,
+    },
+    /// Unhealthy Pods of workloads that have no row.
+    Unlisted {
+        namespace: Id,
+        pods: u32,
+    },
+}
+
+/// How many of its requests a client loses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Extent {
+    All,
+    /// In each second.
+    Part {
+        lost: u64,
+        of: u64,
+    },
+    /// It sends too few to tell more.
+    Some,
+}
+
+#[derive(Clone, Debug)]
+pub struct Dated {
+    /// Since when it is so, if the cluster knows.
+    pub at: Option<SimTime>,
+    pub problem: Problem,
+}
+
+/// The gravest first.
+#[must_use]
+pub fn all(picture: &Picture) -> Vec<Dated> {
+    let sources = [
+        control_plane,
+        clients,
+        disks,
+        nodes,
+        denials,
+        forbidden,
+        failed_jobs,
+        pods,
+        namespaces,
+        services,
+        shortages,
+    ];
+    let mut problems = Vec::new();
+    for source in sources {
+        source(picture, &mut problems);
+    }
+    problems
+}
+
+fn undated(problem: Problem) -> Dated {
+    Dated { at: None, problem }
+}
+
+fn control_plane(picture: &Picture, problems: &mut Vec<Dated>) {
+    let Some(plane) = &picture.control_plane else { return };
+    if !plane.quorum.holds() {
+        problems.push(undated(Problem::NoQuorum(plane.quorum)));
+    }
+    for part in PARTS {
+        for (machine, ailment) in plane.machines.iter().zip(plane.ailments(part)) {
+            let ailing =
+                |ailment| Problem::Ailing { part, machine: Arc::clone(&machine.name), ailment };
+            problems.extend(ailment.map(ailing).map(undated));
+        }
+        if !plane.works(part) {
+            problems.push(undated(Problem::Idle(part)));
+        }
+    }
+    for machine in &plane.machines {
+        if machine.power != Power::On || machine.parts.iter().any(|duty| !duty.mark().is_well()) {
+            problems.push(undated(Problem::Master { machine: Arc::clone(&machine.name) }));
+        }
+    }
+}
+
+fn clients(picture: &Picture, problems: &mut Vec<Dated>) {
+    let mut clients = Vec::from_iter(picture.clients());
+    clients.reverse();
+    clients.stable_sort_by_key(|client| Reverse((client.losing_since, client.rate)));
+
+    for client in clients {
+        let name = Arc::clone(&client.name);
+        if let Some(loss) = client.traffic.loss {
+            let (extent, obstacle) = (extent(client, picture.now), client.obstacle.clone());
+            let problem = Problem::Losing { client: name, extent, loss: Some(loss), obstacle };
+            problems.push(Dated { at: client.losing_since, problem });
+        } else if client.traffic.total() == 0 {
+            problems.push(undated(Problem::Unanswered { client: name }));
+        }
+    }
+}
+
+fn extent(client: &Client, now: SimTime) -> Extent {
+    let (of, lost) = (u64::from(client.rate), client.lost_per_second());
+    let has_lasted = client.losing_since.is_some_and(|at| at + EndedRequest::KEPT_FOR <= now);
+    match client.traffic.answered {
+        0 if has_lasted || client.traffic.lost > 1 => Extent::All,
+        _ if lost < of => Extent::Part { lost, of },
+        _ => Extent::Some,
+    }
+}
+
+fn disks(picture: &Picture, problems: &mut Vec<Dated>) {
+    let is_full = |claim: &Claim| {
+        let mut faults = claim.mounts.iter().map(|mount| &mount.fault).chain([&claim.fault]);
+        faults.any(|fault| *fault == Some(DiskFault::Full))
+    };
+    for claim in picture.claims() {
+        for mount in &claim.mounts {
+            let at = picture.pods().find(|pod| pod.id == mount.pod).map(|pod| pod.since);
+            let problem =
+                mount.fault.clone().map(|fault| Problem::NoDisk { pod: mount.pod.clone(), fault });
+            problems.extend(problem.map(|problem| Dated { at, problem }));
+        }
+        if is_full(claim) || matches!(claim.status.as_deref(), Some("Terminating" | "Lost")) {
+            problems.push(undated(Problem::Claim { claim: claim.id.clone() }));
+        }
+    }
+}
+
+fn nodes(picture: &Picture, problems: &mut Vec<Dated>) {
+    for (index, lane) in picture.lanes.iter().enumerate() {
+        let node = lane.node.clone();
+        match lane.state {
+            NodeState::Unregistered => {}
+            NodeState::NotReady => {
+                let tallies = picture.workloads().map(|workload| workload.spread.lanes[index]);
+                let doubted = tallies.filter(|tally| tally.worst >= Some(Mark::Unknown));
+                let pods = doubted.map(|tally| tally.count - tally.well).sum();
+                problems
+                    .push(Dated { at: lane.since, problem: Problem::NodeNotReady { node, pods } });
+            }
+            _ if lane.power != Power::On => {
+                problems.push(undated(Problem::Unnoticed { node, power: lane.power }))
+            }
+            NodeState::Cordoned | NodeState::Pressure(_) => {
+                problems.push(undated(Problem::Restricted { node }))
+            }
+            NodeState::Ready | NodeState::Forbidden => {}
+        }
+    }
+}
+
+fn denials(picture: &Picture, problems: &mut Vec<Dated>) {
+    for workload in picture.workloads() {
+        let denied = |denial| Problem::Denied { workload: workload.id.clone(), denial };
+        problems.extend(workload.denial.map(denied).map(undated));
+    }
+    for quota in picture.bands.iter().flat_map(|band| &band.quotas) {
+        // A resource that is forbidden altogether is always at its limit.
+        if quota.meters.iter().any(|meter| meter.used.milli >= meter.hard.milli.max(1)) {
+            problems.push(undated(Problem::QuotaFull { quota: quota.id.clone() }));
+        }
+    }
+}
+
+fn forbidden(picture: &Picture, problems: &mut Vec<Dated>) {
+    for holder in &picture.access.holders {
+        let Some(forbidden) = holder.forbidden.clone() else { continue };
+        // A Pod that tries again and again would make the time run.
+        let at = forbidden.pod.is_none().then_some(forbidden.at);
+        problems.push(Dated {
+            at,
+            problem: Problem::Forbidden { subject: holder.subject.clone(), forbidden },
+        });
+    }
+}
+
+fn failed_jobs(picture: &Picture, problems: &mut Vec<Dated>) {
+    for job in picture.workloads() {
+        if matches!(job.progress, Progress::Done { has_failed: true, .. }) {
+            let at = job.pods.iter().map(|pod| pod.since).max();
+            problems.push(Dated {
+                at,
+                problem: Problem::JobFailed { job: job.id.clone(), reason: job.failure.clone() },
+            });
+        }
+    }
+}
+
+/// The latest first.
+fn pods(picture: &Picture, problems: &mut Vec<Dated>) {
+    let cards = picture
+        .workloads()
+        .flat_map(|workload| workload.pods.iter().map(move |pod| (workload, pod)));
+    let dated = |(workload, pod): (&Workload, &PodCard)| {
+        Some(Dated { at: Some(pod.since), problem: of_pod(workload, pod, picture.now)? })
+    };
+    let mut found = Vec::from_iter(cards.filter_map(dated));
+    found.reverse();
+    found.stable_sort_by_key(|dated| Reverse(dated.at));
+    problems.extend(found);
+}
+
+fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Problem> {
+    // A Pod that has failed stays listed, but is old news once it is replaced or given up.
+    let is_settled = match workload.progress {
+        Progress::Ready { ready, wanted } => ready >= wanted,
+        Progress::Done { has_failed, .. } => has_failed,
+        _ => false,
+    };
+    let pod = card.id.clone();
+    Some(match card.mark {
+        Mark::Terminating => Problem::Terminating { pod },
+        Mark::Ready if card.restarts > 1 && now.since(card.since) < STABLE_TIME => {
+            Problem::Unstable { pod }
+        }
+        Mark::Starting | Mark::Unknown => Problem::Unready { pod },
+        _ if workload.mark.is_well() || card.has_ended && is_settled => return None,
+        Mark::Broken => Problem::Failing { pod, status: card.status.clone() },
+        Mark::Waiting => Problem::Unscheduled { pod, has_reasons: !card.refusals.is_empty() },
+        _ => return None,
+    })
+}
+
+fn namespaces(picture: &Picture, problems: &mut Vec<Dated>) {
+    for band in &picture.bands {
+        if band.ending.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
+            problems.push(undated(Problem::Held { namespace: band.id.clone() }));
+        }
+        let rest = band.rest.spread.all;
+        if !band.is_system && !rest.is_well() {
+            problems.push(undated(Problem::Unlisted {
+                namespace: band.id.clone(),
+                pods: rest.count - rest.well,
+            }));
+        }
+    }
+}
+
+fn services(picture: &Picture, problems: &mut Vec<Dated>) {
+    for service in picture.services() {
+        let id = service.id.clone();
+        if service.gap == Some(Gap::PicksNoPod) {
+            problems.push(undated(Problem::LeadsNowhere { service: id }));
+        } else if service.has_wrong_port()
+            || matches!(service.gap, Some(Gap::NoPort(_) | Gap::Missing))
+        {
+            problems.push(undated(Problem::Misrouted { service: id }));
+        }
+    }
+    for attempt in picture
+        .workloads()
+        .flat_map(|workload| &workload.calls)
+        .filter_map(|call| call.failed.clone())
+    {
+        problems.push(undated(Problem::Call {
+            pod: attempt.pod,
+            service: attempt.service,
+            url: attempt.url,
+        }));
+    }
+}
+
+/// While a Pod starts or stops, its controller may be right to wait.
+fn shortages(picture: &Picture, problems: &mut Vec<Dated>) {
+    for workload in picture.workloads().filter(|it| it.missing > 0 && it.spread.all.is_well()) {
+        problems.push(undated(Problem::Lacking {
+            workload: workload.id.clone(),
+            missing: workload.missing,
+        }));
+    }
+}
