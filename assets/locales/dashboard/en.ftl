@@ -23,6 +23,7 @@ dashboard-key-history = history
 dashboard-key-complete = complete
 dashboard-key-page = page
 dashboard-key-scroll = scroll
+dashboard-key-show = show
 dashboard-key-event = event
 dashboard-key-choose = choose
 dashboard-help-time = Time and views

@@ -20,6 +20,7 @@ dashboard-key-history = 历史
 dashboard-key-complete = 补全
 dashboard-key-page = 翻页
 dashboard-key-scroll = 滚动
+dashboard-key-show = 查看
 dashboard-key-event = 事件
 dashboard-key-choose = 选择
 dashboard-help-time = 时间与视图

@@ -20,6 +20,7 @@ dashboard-key-history = 歷史
 dashboard-key-complete = 補全
 dashboard-key-page = 換頁
 dashboard-key-scroll = 捲動
+dashboard-key-show = 查看
 dashboard-key-event = 事件
 dashboard-key-choose = 選擇
 dashboard-help-time = 時間與畫面

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_scenario::LanguageTag;
+use podlab_scenario::catalog;
 use podlab_tui::capture::screenshot::{Screenshot, ScreenshotError, screenshot_in};
 use podlab_tui::capture::script;
 use podlab_tui::picture;
@@ -25,9 +26,10 @@ pub struct Capture {
     /// line is one of: say TEXT, keys KEYS, wait 2s, click TEXT, drag TEXT COLUMNS.
     #[arg(long, value_name = "FILE")]
     script: Option<PathBuf>,
-    /// How key presses are interpreted.
-    #[arg(long, value_enum, default_value_t = Presser::Script)]
-    keyboard: Presser,
+    /// How key presses are interpreted. The default is `script`, or `learner` for the lab without
+    /// keys, which shows its dashboard.
+    #[arg(long, value_enum)]
+    keyboard: Option<Presser>,
 }
 
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
@@ -43,12 +45,14 @@ pub(super) fn capture(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let keyboard = match args.keyboard {
+    let keyboard = args.keyboard.map(|presser| match presser {
         Presser::Script => Keyboard::Script,
         Presser::Learner => Keyboard::Shell,
-    };
+    });
     match &args.script {
-        Some(script) => film(&args.shot, script, keyboard, language, out),
+        Some(script) => {
+            film(&args.shot, script, keyboard.unwrap_or(Keyboard::Script), language, out)
+        }
         None => still(&args.shot, keyboard, language, out),
     }
 }
@@ -98,12 +102,12 @@ pub fn shot(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    still(args, Keyboard::Script, language, out)
+    still(args, None, language, out)
 }
 
 fn still(
     args: &args::Shot,
-    keyboard: Keyboard,
+    keyboard: Option<Keyboard>,
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
@@ -115,7 +119,13 @@ fn still(
         )));
     }
 
-    let drawn = screenshot_in(screenshot(args, language)?, language.unwrap_or_default(), keyboard);
+    // Keys were written for the layout of the script keyboard. Without any, a user's view is wanted.
+    let shot = screenshot(args, language)?;
+    let is_lab = shot.scenario.as_ref().is_some_and(|scenario| scenario.name() == catalog::LAB);
+    let usual = if is_lab && args.keys.is_empty() { Keyboard::Shell } else { Keyboard::Script };
+    let keyboard = keyboard.unwrap_or(usual);
+
+    let drawn = screenshot_in(shot, language.unwrap_or_default(), keyboard);
     let buffer = drawn.map_err(|error| match error {
         ScreenshotError::Io(error) => Failure::Io(error),
         ScreenshotError::Key { .. } => Failure::input(error),

@@ -275,8 +275,7 @@ impl HistoryRow<'_> {
             sentences.push(Sentence::new(locale.text("lab-preparing"), Meaning::Busy));
         } else if let Some((account, recording)) = item.account().zip(scene.recording()) {
             if is_measured(scene, item) && !item.only_looks() {
-                sentences
-                    .extend(headline::result(locale, item.plan(), account, recording).concat());
+                sentences.extend(headline::explained(locale, item.plan(), account, recording));
             }
         } else if let Some(timeline) =
             scene.active.view.lab.timeline().filter(|_| item.checked().is_some())

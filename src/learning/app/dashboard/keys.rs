@@ -98,8 +98,9 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
         }
         ScreenName::Timeline => vec![
             back,
+            plain(up_down, "dashboard-key-history"),
+            plain("enter", "dashboard-key-show"),
             plain(left_right, "dashboard-key-event"),
-            plain(up_down, "dashboard-key-scroll"),
         ],
         ScreenName::Prevent if !has_failure => {
             vec![back, plain(up_down, "dashboard-key-scroll")]

@@ -16,8 +16,11 @@ const HARMS_MAX: usize = 3;
 pub type Paragraph = Vec<Sentence>;
 
 /// The id of the text that says how a Pod has stopped. `facts` are the Pod's.
-fn id_of_stop(stop: &Stop, facts: &[&Fact], has_failed_requests: bool) -> &'static str {
-    let has = |is_it: fn(&Fact) -> bool| facts.iter().any(|fact| is_it(fact));
+fn id_of_stop(stop: &Stop, account: &Account, recording: &Recording) -> &'static str {
+    let lines =
+        || recording.lines.iter().filter(|line| line.lane == stop.pod && line.at >= stop.since);
+    let has = |is_it: fn(&Fact) -> bool| lines().any(|line| is_it(&line.fact));
+    let has_failed_requests = account.outcome.requests_lost.own > 0;
     match (stop.was_killed, stop.code) {
         (true, _)
             if has(|fact| matches!(fact, Fact::SignalLost { .. } | Fact::SignalIgnored { .. })) =>
@@ -54,8 +57,7 @@ pub fn of(
 }
 
 /// The same without the sentence that says what a failure does. There is at least one paragraph.
-#[must_use]
-pub fn result(
+fn result(
     locale: &Locale,
     plan: Option<&Plan>,
     account: &Account,
@@ -103,6 +105,26 @@ pub fn result(
     vec![sentences]
 }
 
+/// The same, and after a Pod's stop what that means for its requests or its work.
+#[must_use]
+pub fn explained(
+    locale: &Locale,
+    plan: Option<&Plan>,
+    account: &Account,
+    recording: &Recording,
+) -> Vec<Sentence> {
+    let mut sentences = result(locale, plan, account, recording).concat();
+    let stop = account.outcome.stop.filter(|_| is_about_stop(plan, account));
+    if let Some(stop) = stop.filter(|stop| recording.workload_of(stop.pod).is_some()) {
+        let id = format!("{}-message", id_of_stop(&stop, account, recording));
+        if locale.has(&id) {
+            let text = locale.sentence(&id, &[("code", &stop.code.to_string())]);
+            sentences.insert(1, Sentence::new(text, Meaning::Text));
+        }
+    }
+    sentences
+}
+
 /// Keeps their order. A workload that is down matters more than the status of its Pods, and a harm
 /// without a duration, such as lost data, matters most.
 fn longest(mut harms: Vec<&Harm>) -> Vec<&Harm> {
@@ -141,11 +163,7 @@ fn of_stop(
     account: &Account,
     recording: &Recording,
 ) -> Option<Sentence> {
-    let lines =
-        recording.lines.iter().filter(|line| line.lane == stop.pod && line.at >= stop.since);
-    let has_failed_requests = account.outcome.requests_lost.own > 0;
-    let id = id_of_stop(stop, &Vec::from_iter(lines.map(|line| &line.fact)), has_failed_requests);
-
+    let id = id_of_stop(stop, account, recording);
     let (time, code) = (words::time(locale, stop.took), stop.code.to_string());
     let name = &*recording.workload_of(stop.pod)?.name;
     let text = locale.sentence(id, &[("name", name), ("time", &time), ("code", &code)]);

@@ -320,9 +320,20 @@ impl Paragraph {
 
         let mut rows = self.wrapped(area.width);
         let rest = rows.split_off(self.rows - 1).join(" ");
-        rows.push(cut(&rest, self.columns(area.width), context.theme.ellipsis()));
+        rows.push(shortened(&rest, self.columns(area.width), context.theme.ellipsis()));
         for (row, words) in (0..).zip(&rows) {
             text::put_at(buffer, place, (INDENT, row), words, self.style);
         }
+    }
+}
+
+/// Leaves out whole sentences if that makes the text fit, and otherwise cuts it.
+fn shortened(text: &str, columns: usize, ellipsis: &str) -> String {
+    let stops = text.match_indices(". ").map(|(at, _)| at + 1);
+    let ends =
+        stops.chain(text.match_indices('。').map(|(at, stop)| at + stop.len())).chain([text.len()]);
+    match ends.filter(|end| width(&text[..*end]) <= columns).max() {
+        Some(end) => text[..end].to_owned(),
+        None => cut(text, columns, ellipsis),
     }
 }

@@ -116,7 +116,9 @@ pub(in crate::screen) fn pane(
 
     // The details have a fixed height, so that the list does not move while the cursor does.
     let below = if pane.search.is_some() {
-        (inside.height * 2 / 5).min(10).min(inside.height - head)
+        (inside.height * 2 / 5)
+            .min(if inside.width >= 70 { 6 } else { 10 })
+            .min(inside.height - head)
     } else {
         0
     };

@@ -16,6 +16,8 @@ const NOTE_COLUMNS: usize = 9;
 /// From this width on, names get more room.
 const WIDE: usize = 100;
 const CELLS_MIN: usize = 10;
+/// A client fails at present if one of its last cells does. A slow one sends nothing in some.
+const RECENT_CELLS: usize = 4;
 
 pub struct LiveFrame<'a> {
     pub frame: Frame<'a>,
@@ -144,7 +146,13 @@ impl Painter<'_> {
             ..Row::named(name)
         };
         let has_failed = |cells: &Vec<Piece>| cells.iter().any(|cell| cell.look > Look::Served);
-        let fare_alike = each.iter().all(|cells| has_failed(cells) == has_failed(&each[0]));
+        let fails_now = |cells: &Vec<Piece>| {
+            let mut latest = cells.iter().take(self.present()).rev().take(RECENT_CELLS);
+            latest.any(|cell| cell.look > Look::Served)
+        };
+        let fare_alike = each.iter().all(|cells| {
+            has_failed(cells) == has_failed(&each[0]) && fails_now(cells) == fails_now(&each[0])
+        });
         if !fare_alike && clients.len() <= rows_max {
             let own = |(client, cells): (&Client, &Vec<Piece>)| {
                 row(format!("{name} {}", client.address), cells)
