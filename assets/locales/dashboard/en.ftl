@@ -254,7 +254,7 @@ dashboard-plain-help =
     - `objects`, `select NAME`, `actions`: list the objects, select one, list its actions again
     - `1` to `4`, `+`, `-`: break or scale the selected object
     - `0`, `9`: repair the failure; apply the best tested fix and try the same failure again
-    - `headline`, `chart`: the result in one sentence; what changed, and when
+    - `headline`, `chart`: the current problems and the history; what changed, and when
 dashboard-plain-selected = Selected: { $name }
 dashboard-plain-select-first = Select an object first. `objects` lists them.
 dashboard-plain-no-match = No object has that name. `objects` lists them.

@@ -234,7 +234,7 @@ dashboard-plain-help =
     - `objects`、`select 名称`、`actions`：列出对象、选择一个、再次列出它的操作
     - `1` 到 `4`、`+`、`-`：弄坏选中的对象，或调整它的规模
     - `0`、`9`：修复故障；应用测试过的最佳解决办法，再试一次同样的故障
-    - `headline`、`chart`：用一句话说明结果；什么在何时改变了
+    - `headline`、`chart`：当前的问题和历史记录；什么在何时改变了
 dashboard-plain-selected = 已选择：{ $name }
 dashboard-plain-select-first = 请先选择一个对象。`objects` 会列出它们。
 dashboard-plain-no-match = 没有这个名称的对象。`objects` 会列出所有对象。

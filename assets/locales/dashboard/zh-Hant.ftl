@@ -234,7 +234,7 @@ dashboard-plain-help =
     - `objects`、`select 名稱`、`actions`：列出物件、選取一個、再次列出它的操作
     - `1` 到 `4`、`+`、`-`：弄壞選取的物件，或調整它的規模
     - `0`、`9`：修復故障；套用測試過的最佳解法，再試一次同樣的故障
-    - `headline`、`chart`：用一句話說明結果；什麼在何時改變了
+    - `headline`、`chart`：目前的問題和歷史記錄；什麼在何時改變了
 dashboard-plain-selected = 已選取：{ $name }
 dashboard-plain-select-first = 請先選取一個物件。`objects` 會列出它們。
 dashboard-plain-no-match = 沒有這個名稱的物件。`objects` 會列出所有物件。
