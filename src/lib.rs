@@ -94,6 +94,19 @@
 //!                                   └► Screen::for_page returns web app data
 //! ```
 //!
+//! ## The dashboard
+//! ```text
+//!            ┌─► picture/problem.rs ─► app/dashboard/status ────── Now ──────┐   terminal
+//! cluster ───┤                                                               ├─► web app
+//!    ▲       └─► lab/live ───────────► app/dashboard/history.rs ── History ──┘   plain mode
+//!    └── a script in the journal ◄── LabCommand ◄── an action, a repair or a fix
+//! ```
+//! Paths are relative to `src/learning/`. The front ends only format the status and the history.
+//!
+//! - The status depends on the cluster alone, and knows nothing of the user's actions.
+//! - `LiveRun` is the only recorder of the live cluster, and follows rewinds. If actions overlap, it
+//!   replays the cluster without each one in the background to measure its impact.
+//!
 //! # Layers
 //! Each folder in `src/` is a layer, and depends only on earlier layers in this table. Its
 //! subfolders are crates: for example, `src/base/engine` is `podlab-engine`. `machine` and `cluster`
@@ -124,7 +137,7 @@
 //! | | [`scenario`] | loading, linting, grading and testing scenarios |
 //! | | `import` | importing clusters and repositories; exporting the learner's shop |
 //! | | [`session`] | façade for one learner, cluster and journal |
-//! | | `lab` | run recordings, failure reports and fix comparisons |
+//! | | `lab` | run recordings, the live history, failure reports and fix comparisons |
 //! | | [`classroom`] | class state, protocol and clients |
 //! | | [`app`](podlab_app) | UI state, actions, keys and content, independent of ratatui |
 //! | `faces/`: front ends | [`tui`] [`wire`] [`class_server`] [`cli`] | screens, Kubernetes API over HTTPS, class server, command line |
@@ -154,6 +167,7 @@
 //! | Scheduler plugin | a [`Plugin`](scheduler::framework::Plugin) in [`scheduler::plugins`] | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if opt-in |
 //! | API kind | a `Strategy` in `api/apiserver/registry/` | its `mod.rs`; columns in [`printers::table`] |
 //! | `why` diagnosis | a finding in `learning/explain/diagnosis/` | the three files in `assets/locales/why/` |
+//! | Problem in the dashboard's status | a `Problem` in `learning/picture/problem.rs` | `grouping.rs` and `wording.rs` in `learning/app/dashboard/status/`, `assets/locales/status/` |
 //! | Cluster view element | data in `learning/picture/`, text in `learning/app/picture/`, rendering in `faces/tui/matrix/` | `secrecy.rs`, if exams must hide it |
 //! | Screen | content in [`podlab_app::pane`], rendering in [`podlab_tui::screen`] | [`ScreenName`](podlab_app::screen_name::ScreenName), [`podlab_app::keymap`] |
 //! | Key binding | an [`Action`](podlab_app::action::Action), plus a [`UiCommand`](podlab_tui::UiCommand) for effects beyond its screen | [`podlab_app::keymap`], `execute` in `faces/tui/app/ui.rs` |
