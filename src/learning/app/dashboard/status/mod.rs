@@ -162,6 +162,8 @@ impl Status {
     pub fn invitation(&self, scene: &Scene<'_>) -> String {
         scene.context.text(if self.is_empty_cluster {
             "status-invitation-empty"
+        } else if scene.context.is_on_page() {
+            "status-invitation-on-page"
         } else {
             "status-invitation"
         })
