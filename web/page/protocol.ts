@@ -650,9 +650,11 @@ export type ObjectActions = {
 export type Outcome = {
   buttons: Button[];
   chart: TimeChart | null;
-  headline: Remark;
   hint: Remark | null;
-  message: string | null;
+  problems: ProblemRow[];
+  result: string | null;
+  title: string | null;
+  verdict: Remark | null;
 };
 
 export type Outputs = {
@@ -689,6 +691,14 @@ export type Port = {
 export type Presentation = {
   attendance: string;
   code: string;
+};
+
+export type ProblemRow = {
+  card: string | null;
+  isHighlighted: boolean;
+  lines: number;
+  quotation: string | null;
+  sentence: Remark;
 };
 
 export type Remark = {
@@ -813,8 +823,10 @@ export type RowLook =
   | "failure"
   | "repair"
   | "account"
+  | "command"
   | "coming"
   | "begun"
+  | "ended"
   | "survived";
 
 export type Run = {

@@ -1,27 +1,28 @@
-// The actions of a clicked object, the headline and the chart. PODLAB_SITE names the site.
+// The actions of a clicked object, the status, the history and the chart. PODLAB_SITE names the site.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, visit } from "./harness.mjs";
 import { LAPTOP, measureSight } from "./room.mjs";
 
-const headline = (page, text) => page.locator(".outcome .headline", { hasText: text }).waitFor();
+const status = (page, text) => page.locator(".outcome > :not(.lanes)", { hasText: text }).first().waitFor();
+const historyRow = (page, text) => page.locator(".lab-row", { hasText: text }).first();
 const choose = (page, text) => page.locator(".card[role=button]", { hasText: text }).first().click();
 const chooseWebPod = (page) => page.locator(".card.as-pod[data-key*=web]").first().click();
 const inMenu = (page, name) => page.locator(".card-menu").getByRole("button", { name });
-const besideHeadline = (page, name) => page.locator(".outcome").getByRole("button", { name });
+const besideStatus = (page, name) => page.locator(".outcome").getByRole("button", { name });
 
-test("two clicks make a Pod Pending, the headline and the chart explain it, and one click repairs it", () =>
+test("two clicks make a Pod Pending, the status and the chart explain it, and one click repairs it", () =>
   visit(LAPTOP, async ({ page, url, picture }) => {
     await page.goto(`${url}#lab`);
-    await headline(page, "Everything is healthy");
+    await status(page, "Everything is healthy");
     await chooseWebPod(page);
     await inMenu(page, "scale up").waitFor();
     await picture("dashboard-menu");
     await assertAccessible(page);
 
     await inMenu(page, "make Pending").click();
-    await headline(page, /Pending for [3-9]s.*Insufficient cpu/);
+    await status(page, /is Pending.*Insufficient cpu/);
     await page.locator(".outcome .lane [data-look=waiting]").first().waitFor();
     await page.locator(".outcome .lane-name", { hasText: "requests" }).waitFor();
     await picture("dashboard-pending");
@@ -30,8 +31,9 @@ test("two clicks make a Pod Pending, the headline and the chart explain it, and 
     assert.ok((await page.evaluate(measureSight)).isPictureWhole);
     await assertAccessible(page);
 
-    await besideHeadline(page, "restore CPU request").click();
-    await headline(page, "Repaired");
+    await besideStatus(page, "restore CPU request").click();
+    await historyRow(page, /make Pending.*repaired/).waitFor();
+    await status(page, "Everything is healthy");
   }));
 
 test("a number runs an action of the open menu, a dimmed one says why not, and undo reverts it", () =>
@@ -40,7 +42,7 @@ test("a number runs an action of the open menu, a dimmed one says why not, and u
     await choose(page, "node-3");
     await inMenu(page, "power off").waitFor();
     await press("1");
-    await headline(page, "node-3 is off");
+    await status(page, "node-3 is off");
 
     await choose(page, "node-3");
     await page.locator(".card-menu .unavailable", { hasText: "cut network" }).waitFor();
@@ -49,8 +51,8 @@ test("a number runs an action of the open menu, a dimmed one says why not, and u
     await inMenu(page, "cut network").click();
     await sees("node-3 is powered off");
 
-    await besideHeadline(page, "Undo").click();
-    await headline(page, "Everything is healthy");
+    await besideStatus(page, "Undo").click();
+    await status(page, "Everything is healthy");
   }));
 
 test("the fix button injects a SIGTERM again, and then no request fails", () =>
@@ -58,12 +60,33 @@ test("the fix button injects a SIGTERM again, and then no request fails", () =>
     await page.goto(`${url}#lab`);
     await chooseWebPod(page);
     await inMenu(page, "delete (SIGTERM)").click();
-    await headline(page, /\d+ requests failed/);
+    await status(page, /\d+ requests failed/);
     await picture("dashboard-sigterm");
 
-    await besideHeadline(page, "fix and retry").click();
-    await headline(page, /ran its preStop hook.*no request failed/);
+    await besideStatus(page, "try a 10s preStop sleep").click();
+    await status(page, /[1-9]\d* → 0 failed.*ran its preStop hook.*All \d+ requests succeeded/);
     await picture("dashboard-fixed");
+  }));
+
+test("problems are listed and then counted, a click highlights one, and the picture keeps its height", () =>
+  visit(LAPTOP, async ({ page, url, enter, picture }) => {
+    await page.goto(`${url}#lab`);
+    await status(page, "Everything is healthy");
+    const healthy = await page.locator(".picture").boundingBox();
+
+    await enter("kubectl set image deploy/worker '*=nope:1'; kubectl cordon node-2; fault NodeDown master-2");
+    await status(page, "Now: 3 problems");
+    await picture("dashboard-three");
+    await page.locator(".outcome .problem", { hasText: "master-2 is off" }).click();
+    await page.locator(".outcome .highlighted", { hasText: "master-2 is off" }).waitFor();
+    await assertAccessible(page);
+
+    await enter("kubectl set selector service/web app=none");
+    await status(page, "Now: 4 problems, 1 not shown");
+    await picture("dashboard-four");
+    assert.equal(await page.locator(".outcome .problem").count(), 3);
+    assert.deepEqual(await page.locator(".picture").boundingBox(), healthy);
+    assert.ok(await page.locator(".outcome").evaluate((pane) => pane.scrollHeight <= pane.clientHeight));
   }));
 
 test("markup in Kubernetes' message stays text", () =>
@@ -71,11 +94,11 @@ test("markup in Kubernetes' message stays text", () =>
     await page.goto(`${url}#empty-sandbox`);
     await page.locator(".shell .current").waitFor();
     await enter("kubectl create deployment odd --image=nginx; kubectl set image deployment/odd nginx='<i>x</i>'");
-    await headline(page, "<i>x</i>");
+    await status(page, "<i>x</i>");
     assert.equal(await page.locator(".outcome i").count(), 0);
   }));
 
-test("a lesson has neither the actions nor the headline", () =>
+test("a lesson has neither the actions nor the status", () =>
   visit(LAPTOP, async ({ page, url }) => {
     await page.goto(`${url}#pending-cpu`);
     await page.locator(".card.as-pod").first().click();

@@ -262,7 +262,7 @@ for (const [device, options, colorScheme] of sample([["computer", COMPUTER, "dar
 }
 
 for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 1280, height: 720 } }], ["phone", PHONE]]) {
-  test(`on a ${device}, two clicks lead from home to a Pending Pod and its account`, () =>
+  test(`on a ${device}, two clicks lead from home to a Pending Pod and its history`, () =>
     visit(options, async ({ page, url, sees, picture }) => {
       await page.goto(url);
       await page.getByRole("link", { name: "Lab", exact: true }).click();
@@ -272,7 +272,8 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
       await page.locator(".card.target").first().waitFor();
 
       await first.click();
-      await page.locator(".lab-moment", { hasText: "Pending" }).first().waitFor();
+      await page.locator(".lab-row.begun", { hasText: "Pending" }).waitFor();
+      await page.locator(".outcome .problem", { hasText: "is Pending" }).waitFor();
       await sees("kubectl");
       await picture(`lab-account-${device}`);
       await page.locator(".card.as-pod", { hasText: "Pending" }).waitFor();
@@ -293,7 +294,7 @@ test("the address of a failure causes it, and its runs stay beside another view 
     };
 
     await page.goto(`${url}#lab/sigterm`);
-    await page.locator(".lab-moment", { hasText: "One web Pod is deleted" }).waitFor();
+    await page.locator(".lab-row", { hasText: /web.*delete \(SIGTERM\)/ }).waitFor();
     await (await skipUntil("a 10s preStop sleep")).click();
     await picture("lab-protection");
     await click("apply it and run again");
@@ -367,12 +368,12 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await page.locator(".lab-row.coming", { hasText: "A Service has the wrong port" }).waitFor();
     await picture("programme-start");
 
-    const second = page.locator(".lab-row.begun", { hasText: "A Service has the wrong port" });
+    const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "A Service has the wrong port" });
     while (!(await second.isVisible())) await click("skip to what happens next");
     await sees("now sends requests to port 9999");
     await picture("programme");
 
-    await page.locator(".lab-row.begun", { hasText: "A Service selects no Pod" }).click();
+    await page.locator(".lab-row:is(.begun, .ended)", { hasText: "A Service selects no Pod" }).click();
     await sees("201 of 302 requests failed.");
     await assertAccessible(page);
     await picture("programme-earlier");

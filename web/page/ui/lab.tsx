@@ -1,8 +1,8 @@
-// The lab in the place of the story: the list of failures, the account of one, or the programme of an experiment.
+// The lab in the place of the story: the menu of failures, the history, or a challenge.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { perform } from "../app.ts";
-import type { LabBlock, Node, Sentence } from "../protocol.ts";
+import type { LabBlock, Node, RowLook, Sentence } from "../protocol.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, isTouch } from "./action.tsx";
 import { Icon } from "./icon.tsx";
@@ -10,30 +10,27 @@ import { unbroken, withCode } from "./runs.tsx";
 
 type Block<Kind> = Extract<LabBlock, { kind: Kind }>;
 
+/** A row of the history, or a failure of a challenge. */
+const isEntry = (look: RowLook) => look === "coming" || look === "begun" || look === "ended" || look === "survived";
+
 export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extract<Node, { kind: "lab" }> }) {
   const element = useRef<HTMLDivElement>(null);
   const chosen = blocks.findIndex((block) => "isChosen" in block && block.isChosen);
 
-  // The pane follows what is chosen, or else the end of a growing account.
+  // The pane follows what is chosen, or else the end of a growing history.
   useLayoutEffect(() => {
     const shown = element.current?.children;
     const isChange = (block?: LabBlock) => block?.kind === "manifest" || block?.kind === "commands";
     // A sentence may stand between a protection and its change.
     let last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
-    // The account of an experiment's entry goes on to the next row.
+    // The result of an entry continues until the next row.
     const row = blocks[chosen];
-    if (row?.kind === "row" && (row.look === "begun" || row.look === "survived")) {
+    if (row?.kind === "row" && isEntry(row.look)) {
       while (last + 1 < blocks.length && blocks[last + 1]?.kind !== "row") last += 1;
     }
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
-
-    // In a low pane the comparisons must not push the result, which follows the last moment, out of sight.
-    const moment = blocks.findLastIndex((block) => block.kind === "moment");
-    const result = chosen < 0 && moment >= 0 ? shown?.[moment + 1] : undefined;
-    const top = element.current?.closest("#story")?.getBoundingClientRect().top ?? 0;
-    if (result && result.getBoundingClientRect().top < top) result.scrollIntoView({ block: "start" });
   }, [chosen, blocks.length, details.length]);
 
   return (
@@ -133,10 +130,9 @@ function sentence({ text, meaning }: Sentence) {
 /** The first click on a failure shows what it would do, and only the second causes it. */
 function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
   const isHeading = look === "folded" || look === "unfolded";
-  const isEntry = look === "coming" || look === "begun" || look === "survived";
-  const opens = !isEntry && (isChosen || isHeading || look === "account");
+  const opens = !isEntry(look) && (isChosen || isHeading || look === "account");
   const isGood = look === "repair" || look === "survived";
-  const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry ? "bolt" : "back";
+  const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry(look) ? "bolt" : "back";
   return (
     <button
       type="button"

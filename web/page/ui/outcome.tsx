@@ -1,25 +1,54 @@
-// Below the picture of a sandbox or an experiment: the headline, Kubernetes' own message and the chart.
+// Below the picture: what is wrong now, or else the result of the latest action, and the chart.
 
-import type { Outcome } from "../protocol.ts";
+import { perform } from "../app.ts";
+import type { Outcome, ProblemRow } from "../protocol.ts";
 import { Action, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
 import { Chart } from "./lanes.tsx";
 
-export function OutcomeView({ headline, message, hint, chart, buttons }: Outcome) {
+export function OutcomeView({ title, verdict, problems, result, hint, chart, buttons }: Outcome) {
   return (
     <div class="outcome">
-      <div class={`headline ${headline.meaning}`}>
-        <Icon name={MEANING_ICONS[headline.meaning] ?? "circle"} />
-        <div>
-          <b>{headline.text}</b>
-          <p title={message ?? undefined}>{message}</p>
+      {title && (
+        <div class="now">
+          <b>{title}</b>
+          <span class={`verdict ${verdict?.meaning ?? ""}`} title={verdict?.text}>
+            {verdict?.meaning === "good" && <Icon name="check" />}
+            {verdict?.text}
+          </span>
+          {buttons.map((button) => (
+            <Action key={JSON.stringify(button.command)} button={button} />
+          ))}
         </div>
-        {buttons.map((button) => (
-          <Action key={JSON.stringify(button.command)} button={button} />
-        ))}
-      </div>
+      )}
+      {problems.map((problem) => (
+        <Problem {...problem} />
+      ))}
+      {result && (
+        <p class="result" title={result}>
+          {result}
+        </p>
+      )}
+      {hint && (
+        <p class={`hint ${hint.meaning}`} title={hint.text}>
+          {hint.text}
+        </p>
+      )}
       {chart && <Chart chart={chart} />}
-      {hint && <p class={`hint ${hint.meaning}`}>{hint.text}</p>}
+    </div>
+  );
+}
+
+function Problem({ sentence: { text, meaning }, isHighlighted, lines, card, quotation }: ProblemRow) {
+  const choose = card !== null && !isHighlighted ? () => perform({ do: "choose", key: card }) : undefined;
+  return (
+    // biome-ignore lint/a11y: the object's card in the picture does the same
+    <div class={`problem ${meaning} ${isHighlighted ? "highlighted" : ""} ${choose ? "choosable" : ""}`} onClick={choose}>
+      <Icon name={MEANING_ICONS[meaning] ?? "circle"} />
+      <p style={{ "--lines": lines }} title={text}>
+        {text}
+      </p>
+      {quotation && <samp title={quotation}>{quotation}</samp>}
     </div>
   );
 }

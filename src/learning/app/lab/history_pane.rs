@@ -106,9 +106,14 @@ fn introduction(scene: &Scene<'_>) -> Vec<LabBlock> {
 }
 
 fn block(scene: &Scene<'_>, row: &HistoryRow<'_>, is_chosen: bool) -> LabBlock {
+    let look = match row.state(scene).meaning {
+        _ if row.standing == Standing::Coming => RowLook::Coming,
+        Meaning::Bad | Meaning::Busy => RowLook::Begun,
+        _ => RowLook::Ended,
+    };
     LabBlock::Row {
         index: row.number - 1,
-        look: if row.standing == Standing::Coming { RowLook::Coming } else { RowLook::Begun },
+        look,
         title: format!("{} {}", row.label(scene), row.title(scene)),
         detail: row.brief(scene),
         is_chosen,

@@ -83,7 +83,9 @@ pub enum RowLook {
     Coming,
     /// One that has an account. That follows its row if it is chosen.
     Begun,
-    /// The same on a board, for a failure that was survived.
+    /// A row of the history that is no longer in effect.
+    Ended,
+    /// On a board, a failure that was survived.
     Survived,
 }
 

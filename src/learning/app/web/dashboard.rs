@@ -16,11 +16,16 @@ use crate::dashboard::status::Status;
 use crate::dashboard::{actions, chart, fixes, repair};
 use crate::guidance::timed_event;
 use crate::lab::time_chart::TimeChart;
+use crate::text::width;
 use crate::topology_item::{TopologyItem, TopologyItemExt};
 
 const CHART_COLUMNS: usize = 110;
-/// With the row of requests. A hint takes the place of one row.
-const CHART_ROWS: usize = 4;
+/// The texts and the rows of the chart share these lines, so that the picture above stays in place.
+const LINES: usize = 6;
+/// Further problems are counted.
+const PROBLEMS_MAX: usize = 3;
+/// The result of an action may take two lines, and so may the highlighted problem if there is room.
+const PARAGRAPH_LINES: usize = 2;
 const LESSON_CHART_ROWS: usize = 2;
 
 /// What can be done to the clicked object.
@@ -58,8 +63,16 @@ pub struct Outcome {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub struct ProblemRow {
     pub sentence: Remark,
+    pub is_highlighted: bool,
+    /// The sentence is cut after this many lines.
+    pub lines: usize,
+    #[serde(skip)]
+    pub cause: Option<ObjectKey>,
+    /// The key of the card that a click on the row selects.
+    pub card: Option<String>,
     /// What Kubernetes or the container says. Only the highlighted row has it.
     pub quotation: Option<String>,
 }
@@ -101,70 +114,106 @@ impl ObjectActions {
 }
 
 impl Outcome {
-    /// `None` while the cluster is empty and untouched, and in a lesson unless its step has released
-    /// a failure.
+    /// `None` while the cluster is empty and untouched, and in a lesson without a recent failure.
     #[must_use]
     pub fn of(context: &Context<'_>) -> Option<Self> {
         if timed_event::shows_status(context) {
-            let scene = Scene::of(context)?;
-            let status = Status::of(&scene);
-            return Some(Self {
-                title: None,
-                verdict: None,
-                problems: vec![ProblemRow {
-                    sentence: timed_event::headline(&scene, &status),
-                    quotation: None,
-                }],
-                result: None,
-                hint: None,
-                chart: chart::of(
-                    &scene,
-                    &status,
-                    &History::of(&scene),
-                    CHART_COLUMNS,
-                    LESSON_CHART_ROWS,
-                ),
-                buttons: Vec::new(),
-            });
+            return Some(Self::in_lesson(&Scene::of(context)?));
         }
 
         let scene =
             scene(context).filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
         let (status, history) = (Status::of(&scene), History::of(&scene));
-        let highlighted = status.highlighted(&scene);
-        let problems = status.rows.iter().enumerate().map(|(index, row)| ProblemRow {
-            sentence: Remark { text: row.text(&scene), meaning: row.severity.meaning() },
-            quotation: row
-                .quotation
-                .as_ref()
-                .filter(|_| highlighted == Some(index))
-                .map(ToString::to_string),
-        });
-        let result = match history.featured() {
+        let hint = fixes::hint(&scene).map(|(text, meaning)| Remark { text, meaning });
+        let result = status.is_healthy().then(|| match history.featured() {
             Some(row) => row.paragraph(&scene),
             None => status.invitation(&scene),
+        });
+
+        let room = LINES - usize::from(hint.is_some());
+        let problems = problem_rows(&scene, &status, room - 1);
+        let text_lines = match result {
+            Some(_) => PARAGRAPH_LINES,
+            None => problems.iter().map(ProblemRow::height).sum(),
         };
-        let hint = fixes::hint(&scene).map(|(text, meaning)| Remark { text, meaning });
 
         // Digits go to the shell unless the menu of an object is open, so no key is named here.
         let undo = buttons::press(context, "page-undo", Key::Undo, "");
         let buttons = remedies(&scene).chain(undo.filter(|_| scene.steps().next().is_some()));
         Some(Self {
-            title: Some(status.title(&scene)),
+            title: Some(title(&scene, &status)),
             verdict: status.verdict(&scene).map(|(text, meaning)| Remark { text, meaning }),
-            problems: problems.collect(),
-            result: Some(result).filter(|_| status.is_healthy()),
-            chart: chart::of(
-                &scene,
-                &status,
-                &history,
-                CHART_COLUMNS,
-                CHART_ROWS - usize::from(hint.is_some()),
-            ),
+            problems,
+            result,
             hint,
+            chart: chart::of(&scene, &status, &history, CHART_COLUMNS, room - text_lines),
             buttons: buttons.map(|button| Button { keys: None, ..button }).collect(),
         })
     }
+
+    fn in_lesson(scene: &Scene<'_>) -> Self {
+        let status = Status::of(scene);
+        let headline = ProblemRow {
+            sentence: timed_event::headline(scene, &status),
+            is_highlighted: true,
+            lines: PARAGRAPH_LINES,
+            cause: None,
+            card: None,
+            quotation: None,
+        };
+        Self {
+            title: None,
+            verdict: None,
+            problems: vec![headline],
+            result: None,
+            hint: None,
+            chart: chart::of(scene, &status, &History::of(scene), CHART_COLUMNS, LESSON_CHART_ROWS),
+            buttons: Vec::new(),
+        }
+    }
+}
+
+impl ProblemRow {
+    fn height(&self) -> usize {
+        self.lines + usize::from(self.quotation.is_some())
+    }
+}
+
+fn title(scene: &Scene<'_>, status: &Status) -> String {
+    let title = status.title(scene);
+    match status.problem_count().saturating_sub(PROBLEMS_MAX) {
+        0 => title,
+        hidden => scene.context.sentence(
+            "status-title-with-hidden",
+            &[("title", &title), ("count", &hidden.to_string())],
+        ),
+    }
+}
+
+/// The worst rows and the highlighted one, in at most `room` lines.
+fn problem_rows(scene: &Scene<'_>, status: &Status, room: usize) -> Vec<ProblemRow> {
+    let Some(highlighted) = status.highlighted(scene) else { return Vec::new() };
+    let mut shown = Vec::from_iter(0..status.rows.len().min(PROBLEMS_MAX));
+    if highlighted >= PROBLEMS_MAX {
+        shown[PROBLEMS_MAX - 1] = highlighted;
+    }
+
+    let rows = shown.iter().map(|&index| {
+        let (row, is_highlighted) = (&status.rows[index], index == highlighted);
+        let quotation = row.quotation.as_ref().filter(|_| is_highlighted).map(ToString::to_string);
+        let text = row.text(scene);
+        let has_room = shown.len() + usize::from(quotation.is_some()) < room;
+        let wraps = is_highlighted && has_room && width(&text) > CHART_COLUMNS;
+        ProblemRow {
+            sentence: Remark { text, meaning: row.severity.meaning() },
+            is_highlighted,
+            lines: if wraps { PARAGRAPH_LINES } else { 1 },
+            cause: row.causes.first().cloned(),
+            card: None,
+            quotation,
+        }
+    });
+    rows.collect()
 }
 
 fn remedies(scene: &Scene<'_>) -> impl Iterator<Item = Button> {

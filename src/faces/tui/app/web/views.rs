@@ -194,8 +194,11 @@ impl Side {
                 View::Cells { rows: cells::of_buffer(&buffer), cursor }
             }
         };
-        if let View::Picture { figure, .. } = &mut view {
+        if let View::Picture { figure, outcome, .. } = &mut view {
             point_out(&context, story, figure);
+            for problem in outcome.iter_mut().flat_map(|outcome| &mut outcome.problems) {
+                problem.card = problem.cause.as_ref().and_then(|cause| figure.card_key(cause));
+            }
         }
 
         let has_keys = matches!(view, View::Cells { .. } | View::Board(_));

@@ -241,13 +241,14 @@ impl Setter<'_> {
             }
 
             if let LabBlock::Row { look, is_chosen, .. } = *block {
-                is_in_entry = is_chosen && matches!(look, RowLook::Begun | RowLook::Survived);
+                is_in_entry = is_chosen
+                    && matches!(look, RowLook::Begun | RowLook::Ended | RowLook::Survived);
             }
 
             let (target, is_chosen) = match *block {
                 LabBlock::Row {
                     index,
-                    look: RowLook::Begun | RowLook::Survived | RowLook::Coming,
+                    look: RowLook::Begun | RowLook::Ended | RowLook::Survived | RowLook::Coming,
                     is_chosen,
                     ..
                 } => (Some(Target::Button(Action::Select(index))), is_chosen),
@@ -358,9 +359,11 @@ impl Setter<'_> {
         let pointer = theme.pointer(is_chosen);
         let (head, meaning) = match look {
             RowLook::Coming => (pointer.to_owned(), Meaning::Muted),
-            RowLook::Folded | RowLook::Unfolded | RowLook::Account | RowLook::Begun => {
-                (pointer.to_owned(), Meaning::Accent)
-            }
+            RowLook::Folded
+            | RowLook::Unfolded
+            | RowLook::Account
+            | RowLook::Begun
+            | RowLook::Ended => (pointer.to_owned(), Meaning::Accent),
             RowLook::Survived => (pointer.to_owned(), Meaning::Good),
             RowLook::Failure | RowLook::Command => (format!("{pointer}  "), Meaning::Text),
             RowLook::Repair => {

@@ -83,6 +83,11 @@ impl Figure {
         self.grids.iter().flat_map(Grid::cards).find(|card| card.key == key)?.spot.as_ref()
     }
 
+    /// The key of the card that stands for an object.
+    pub fn card_key(&mut self, object: &ObjectKey) -> Option<String> {
+        self.cards_of(std::slice::from_ref(object)).next().map(|card| card.key.clone())
+    }
+
     pub fn mark_subjects(&mut self, keys: &[ObjectKey]) {
         self.cards_of(keys).for_each(|card| card.is_subject = true);
     }
