@@ -7,6 +7,7 @@ status-title = { $count ->
     }
 status-title-with-hidden = { $title }, { $count } not shown
 status-healthy = Everything is healthy
+status-nothing-visible = No problem is visible, but this step hides part of the cluster
 status-empty = The cluster is empty
 status-rate = { $failed ->
     [one] 1 of { $sent } requests per second fails

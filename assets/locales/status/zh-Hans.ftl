@@ -6,6 +6,7 @@ status-title = { $count ->
     }
 status-title-with-hidden = { $title }，{ $count } 个未显示
 status-healthy = 一切正常
+status-nothing-visible = 看不到问题，但这一步隐藏了集群的一部分
 status-empty = 集群是空的
 status-rate = 每秒 { $sent } 个请求中有 { $failed } 个失败
 status-invitation = 选择一个对象，再按数字键弄坏它。这只是模拟：按 0 修复故障，按 ctrl-z 撤销任何操作。

@@ -6,6 +6,7 @@ status-title = { $count ->
     }
 status-title-with-hidden = { $title }，{ $count } 個未顯示
 status-healthy = 一切正常
+status-nothing-visible = 看不到問題，但這一步隱藏了叢集的一部分
 status-empty = 叢集是空的
 status-rate = 每秒 { $sent } 個請求中有 { $failed } 個失敗
 status-invitation = 選取一個物件，再按數字鍵弄壞它。這只是模擬：按 0 修復故障，按 ctrl-z 復原任何操作。

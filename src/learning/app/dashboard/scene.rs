@@ -30,6 +30,8 @@ pub struct Scene<'a> {
     pub active: &'a ActiveSession,
     pub cluster: &'a Cluster,
     pub picture: Picture,
+    /// Whether the lesson hides the state of some objects.
+    pub is_veiled: bool,
     /// `None` in a cluster without any object or machine.
     pub selected: Option<ObjectKey>,
 }
@@ -64,10 +66,12 @@ impl<'a> Scene<'a> {
             (options.veil, options.symptoms_only) =
                 (veil, symptoms_only || secrets::hides_results(&active.session));
         }
+        let is_veiled = !options.veil.is_empty();
         let picture = scene::picture(context, &active.session, &mut options, None);
 
         let cluster = active.session.cluster();
-        let mut scene = Self { context: *context, active, cluster, picture, selected: None };
+        let mut scene =
+            Self { context: *context, active, cluster, picture, is_veiled, selected: None };
         scene.selected = selection.and_then(|it| scene.follow(it)).or_else(|| scene.first_object());
         Some(scene)
     }

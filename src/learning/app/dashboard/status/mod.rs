@@ -32,6 +32,8 @@ pub struct Status {
     /// `None` unless requests are failing.
     pub rate: Option<FailureRate>,
     is_empty_cluster: bool,
+    /// The lesson hides some objects, which may have problems.
+    is_veiled: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -91,7 +93,8 @@ impl Status {
         };
         let is_empty_cluster =
             scene.picture.bands.iter().all(|band| band.is_system || band.groups.is_empty());
-        Self { rows, rate: (rate.failed > 0).then_some(rate), is_empty_cluster }
+        let is_veiled = scene.is_veiled;
+        Self { rows, rate: (rate.failed > 0).then_some(rate), is_empty_cluster, is_veiled }
     }
 
     /// There is no other good news.
@@ -129,6 +132,9 @@ impl Status {
     /// That everything is healthy, or how many requests fail.
     #[must_use]
     pub fn verdict(&self, scene: &Scene<'_>) -> Option<(String, Meaning)> {
+        if self.is_healthy() && self.is_veiled {
+            return Some((scene.context.text("status-nothing-visible"), Meaning::Muted));
+        }
         if self.is_healthy() {
             let id = if self.is_empty_cluster { "status-empty" } else { "status-healthy" };
             return Some((scene.context.text(id), Meaning::Good));
@@ -145,7 +151,8 @@ impl Status {
     #[must_use]
     pub fn headline(&self, scene: &Scene<'_>) -> Remark {
         let Some(worst) = self.rows.first() else {
-            return Remark { text: scene.context.text("status-healthy"), meaning: Meaning::Good };
+            let (text, meaning) = self.verdict(scene).expect("a status without rows has one");
+            return Remark { text, meaning };
         };
         let values = [
             ("text", worst.text(scene).into()),
