@@ -368,12 +368,12 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await page.locator(".lab-row.coming", { hasText: "A Service has the wrong port" }).waitFor();
     await picture("programme-start");
 
-    const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "A Service has the wrong port" });
+    const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong port" });
     while (!(await second.isVisible())) await click("skip to what happens next");
     await sees("now sends requests to port 9999");
     await picture("programme");
 
-    await page.locator(".lab-row:is(.begun, .ended)", { hasText: "A Service selects no Pod" }).click();
+    await page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong selector" }).click();
     await sees("201 of 302 requests failed.");
     await assertAccessible(page);
     await picture("programme-earlier");

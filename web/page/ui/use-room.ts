@@ -36,7 +36,9 @@ export function useRoom() {
     const kept = last.current.story === occasion ? needed.story.peek() : 0;
     last.current.story = occasion;
     const isFitted = !story.back && !isExam;
-    const least = Math.max(kept, isFitted ? 0 : DOCUMENT_WIDTH, isEmpty ? besideEmptyPicture() : 0);
+    // In a sandbox, the history opens with the first action, which must not move the picture.
+    const keepsWidth = isFitted || Boolean(find(".lab") && find(".outcome .now"));
+    const least = Math.max(kept, keepsWidth ? 0 : DOCUMENT_WIDTH, isEmpty ? besideEmptyPicture() : 0);
     fitStory(element.current, pane, least, isFitted);
   }, [occasion, story?.key, story?.nodes.length, chosen.story.value]);
 
