@@ -68,11 +68,12 @@ test("the fix button injects a SIGTERM again, and then no request fails", () =>
     await picture("dashboard-fixed");
   }));
 
-test("problems are listed and then counted, a click highlights one, and the picture keeps its height", () =>
+test("problems are listed and then counted, a click highlights one, and their pane keeps its size", () =>
   visit(LAPTOP, async ({ page, url, enter, picture }) => {
     await page.goto(`${url}#lab`);
     await status(page, "Everything is healthy");
-    const healthy = await page.locator(".picture").boundingBox();
+    const size = () => page.locator(".outcome").evaluate((pane) => [pane.offsetWidth, pane.offsetHeight]);
+    const healthy = await size();
 
     await enter("kubectl set image deploy/worker '*=nope:1'; kubectl cordon node-2; fault NodeDown master-2");
     await status(page, "Now: 3 problems");
@@ -85,7 +86,7 @@ test("problems are listed and then counted, a click highlights one, and the pict
     await status(page, "Now: 4 problems, 1 not shown");
     await picture("dashboard-four");
     assert.equal(await page.locator(".outcome .problem").count(), 3);
-    assert.deepEqual(await page.locator(".picture").boundingBox(), healthy);
+    assert.deepEqual(await size(), healthy);
     assert.ok(await page.locator(".outcome").evaluate((pane) => pane.scrollHeight <= pane.clientHeight));
   }));
 
