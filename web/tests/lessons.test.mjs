@@ -294,7 +294,7 @@ test("the address of a failure causes it, and its runs stay beside another view 
     };
 
     await page.goto(`${url}#lab/sigterm`);
-    await page.locator(".lab-row", { hasText: /web.*delete \(SIGTERM\)/ }).waitFor();
+    await page.locator(".lab p", { hasText: "One web Pod is deleted" }).waitFor();
     await (await skipUntil("a 10s preStop sleep")).click();
     await picture("lab-protection");
     await click("apply it and run again");

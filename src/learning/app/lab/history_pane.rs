@@ -74,10 +74,17 @@ fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
 
     for (index, row) in history.rows.iter().enumerate() {
         blocks.push(block(scene, row, chosen == Some(index)));
-        let sentences = if chosen == Some(index) { row.result(scene) } else { Vec::new() };
-        blocks.extend((!sentences.is_empty()).then_some(LabBlock::Paragraph { sentences }));
+        if chosen == Some(index) {
+            blocks.extend(details(scene, row));
+        }
     }
-    let total = history.total_text(scene, "history-total").filter(|_| history.latest().is_some());
+
+    // A timeline that has ended has its own total, which does not count the requests since then.
+    let is_concluded = lab.programme().is_some_and(|played| played.is_over())
+        && (chosen.is_none() || lab.live.actions().next().is_none());
+    let total = history
+        .total_text(scene, "history-total")
+        .filter(|_| history.latest().is_some() && !is_concluded);
     blocks.extend(total.map(|text| LabBlock::Remark { text }));
 
     if lab.is_repairing() {
@@ -88,6 +95,23 @@ fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
     if let Some(played) = lab.programme().filter(|played| played.is_over() && chosen.is_none()) {
         blocks.push(LabBlock::Paragraph { sentences: Prevent::conclusion(scene, played) });
     }
+    blocks
+}
+
+/// The result of a row. The web app has no other place to say what a failure did, so it comes first there.
+fn details(scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<LabBlock> {
+    let mut blocks = Vec::new();
+    let plan = row.item.plan().filter(|_| scene.context.is_on_page());
+    if let Some((plan, recording)) = plan.zip(scene.active.view.lab.live.recording()) {
+        let say = plan.fill(scene.context.read(&plan.failure.say));
+        let commands =
+            Vec::from_iter(plan.causes().iter().map(|line| recording.secrets.hide(line)));
+        blocks.push(LabBlock::say(recording.secrets.hide(&say), Meaning::Text));
+        blocks.push(LabBlock::commands(&commands));
+    }
+
+    let sentences = row.result(scene);
+    blocks.extend((!sentences.is_empty()).then_some(LabBlock::Paragraph { sentences }));
     blocks
 }
 
