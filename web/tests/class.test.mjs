@@ -247,7 +247,7 @@ test("a demonstration has a wide shell, names a seat's own Pod, and outlasts a r
 
   const goesOn = async () => {
     await click(teacher, "Keep presenting");
-    await sees(teacher, new RegExp(`A node loses power[^]*Name: +${shown}`));
+    await sees(teacher, new RegExp(`node-2: power off[^]*Name: +${shown}`));
   };
   await click(teacher, "Back to the list");
   await click(teacher, /^Ada/);

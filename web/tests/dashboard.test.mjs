@@ -99,11 +99,11 @@ test("markup in Kubernetes' message stays text", () =>
     assert.equal(await page.locator(".outcome i").count(), 0);
   }));
 
-test("a lesson does not call the cluster healthy while it hides a workload that is down", () =>
+test("a lesson does not call the cluster healthy while its DNS has no ready Pod", () =>
   visit(LAPTOP, async ({ page, url }) => {
     await page.goto(`${url}#dns-outage`);
     await page.locator("button.choice").first().click();
-    await page.locator(".card", { hasText: /0 of \d ready/ }).first().waitFor();
+    await page.locator(".card", { hasText: /0 of 1 ready/ }).first().waitFor();
     assert.equal(await page.locator(".outcome .problem.good").count(), 0);
     await status(page, /requests to stock fail/);
   }));
