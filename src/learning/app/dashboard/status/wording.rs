@@ -146,11 +146,7 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
         {
             Some("Terminating") => explained(Severity::Warning, named("status-claim-terminating")),
             Some("Lost") => explained(Severity::Failure, named("status-claim-lost")),
-            _ => Words {
-                severity: Severity::Failure,
-                fact: named("status-claim-full"),
-                detail: None,
-            },
+            _ => explained(Severity::Failure, named("status-claim-full")),
         },
         Problem::QuotaFull { quota } => {
             let meters = scene.quota(quota).into_iter().flat_map(|quota| &quota.meters);
