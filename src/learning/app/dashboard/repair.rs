@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_cluster::ComponentName;
 use podlab_engine::SimDuration;
+use podlab_lab::recording::Subject;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::lane::NodeState;
 use podlab_picture::workload::{Denial, Progress, Workload};
@@ -232,10 +233,16 @@ fn of_machines(scene: &Scene<'_>, names: &[&str], power_id: &str) -> Option<Repa
     Some(labelled(scene, "dashboard-repair-component", component, vec![line]))
 }
 
-/// Goes down to as many replicas as the quota allows.
+/// Goes back to the replicas before the user scaled, or else to as many as the quota allows.
 fn scale_back(scene: &Scene<'_>, workload: &Workload) -> Option<Repair> {
     let Progress::Ready { wanted, .. } = workload.progress else { return None };
-    let replicas = wanted.saturating_sub(workload.missing);
+    let admitted = wanted.saturating_sub(workload.missing);
+
+    let live = &scene.active.view.lab.live;
+    let lane = scene.lane_of(&Subject::Workload(workload.id.0.clone()));
+    let before = |item| scene.recording()?[lane?].state_before(live.time_of(item)).replicas();
+    let earlier = live.actions().filter_map(before).rfind(|earlier| earlier.wanted != wanted);
+    let replicas = earlier.map_or(admitted, |earlier| earlier.wanted.min(admitted));
     if replicas == 0 || replicas == wanted {
         return None;
     }
