@@ -139,6 +139,7 @@ pub(super) fn objects() -> Vec<Entry> {
             9,
         ),
         entry(key(KeyCode::Enter), Action::Enter, "key-open", Scope::On(&[S::Views]), 0),
+        entry(key(KeyCode::Enter), Action::Enter, "key-lab-show", Scope::On(&[S::Timeline]), 0),
         entry(key(KeyCode::Tab), Action::NextPane, "key-next-box", Scope::On(&[S::Topology]), 7),
         entry(key(KeyCode::Left), Action::Left, "key-read-second", Scope::On(&[S::Load]), 0),
         entry(key(KeyCode::Right), Action::Right, "key-later-end", Scope::On(&[S::Load]), 9),

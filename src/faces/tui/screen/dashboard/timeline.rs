@@ -103,7 +103,8 @@ impl Screen for TimelineScreen {
         let rows = Scene::of(context).map_or(0, |scene| History::of(&scene).rows.len());
         self.chosen = self.chosen.filter(|index| *index < rows);
         match (action, self.chosen) {
-            (Action::Menu, Some(index)) => {
+            (Action::Enter, None) => return vec![UiCommand::Handled],
+            (Action::Enter, Some(index)) => {
                 return vec![UiCommand::Dashboard(Command::ShowRow(index))];
             }
             (Action::Up | Action::Down, _) if rows > 0 => {
