@@ -54,7 +54,9 @@ pub fn headline(scene: &Scene<'_>, status: &Status) -> Remark {
     let lesson = scene.active.session.lesson();
     let schedule = Schedule::of(lesson);
     let coming = &schedule.cues()[schedule.begun_count()..];
-    let is_ahead = coming.iter().any(|cue| cue.after_step == Some(lesson.shown()));
+    // Nothing counts down until the question is answered.
+    let is_ahead =
+        is_shown(&scene.context) && coming.iter().any(|cue| cue.after_step == Some(lesson.shown()));
 
     let timeline = scene.active.view.lab.timeline().filter(|_| is_ahead);
     match timeline.and_then(|timeline| fixes::next_entry(scene, timeline)) {
