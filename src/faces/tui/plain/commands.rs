@@ -314,7 +314,10 @@ fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
         }
         ("wait", Some(span)) => {
             let active = app.ui.active.as_mut().expect("a session is open");
-            active.with_lab(|lab, session| lab.run_for(session, span.min(WAIT_MAX)));
+            active.with_lab(|lab, session| {
+                lab.run_for(session, span.min(WAIT_MAX));
+                lab.finish_measuring(session);
+            });
         }
         ("rewind", Some(span)) => {
             session.look_at(session.present().saturating_sub(span));

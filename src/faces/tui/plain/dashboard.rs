@@ -23,16 +23,12 @@ pub(super) struct PrintedResults {
     history: PrintedHistory,
     has_greeted: bool,
     selected: Option<ObjectKey>,
-    headline: Option<Gist>,
+    /// The [`gist`] of the status that was printed last.
+    headline: Option<String>,
+    /// Whether the result of a failure was still open at the last look.
+    follows_failure: bool,
     /// The simulated second, and the number of steps, when the headline was last looked at.
     checked_at: Option<(u64, usize)>,
-}
-
-/// A headline without its figures, so that a counter in it does not print it again each second.
-#[derive(PartialEq)]
-struct Gist {
-    words: String,
-    steps: usize,
 }
 
 enum Request<'l> {
@@ -97,7 +93,7 @@ impl PrintedResults {
             },
             Request::Headline => {
                 let status = Status::of(&scene);
-                self.headline = Some(Gist::of(&scene, &status));
+                self.headline = Some(gist(&scene, &status));
                 let hint =
                     podlab_app::dashboard::fixes::hint(&scene).map(|(it, _)| Block::Text(it));
                 let blocks = [sentences::status(&scene, &status), sentences::history(&scene)];
@@ -128,20 +124,19 @@ impl PrintedResults {
     /// What has not been printed yet.
     pub(super) fn news(&mut self, context: &Context<'_>) -> Vec<Block> {
         let mut blocks = self.history.news(context);
-        let Some(active) = context.active.filter(|it| it.session.lesson().is_sandbox()) else {
-            return blocks;
-        };
-        if !std::mem::replace(&mut self.has_greeted, true) {
+        let Some(active) = context.active else { return blocks };
+        if active.session.lesson().is_sandbox() && !std::mem::replace(&mut self.has_greeted, true) {
             blocks.push(Block::Text(context.text("dashboard-plain-intro")));
         }
 
-        // Scripts that never select anything get no headlines.
-        let now = (
-            active.session.now().as_micros() / 1_000_000,
-            active.view().lab.live.actions().count(),
-        );
-        if has_selected(context)
-            && self.checked_at.replace(now) != Some(now)
+        // Scripts that neither select anything nor name a failure get no status.
+        let live = &active.view().lab.live;
+        let now = (active.session.now().as_micros() / 1_000_000, live.actions().count());
+        let is_open = live.last_failure().is_some_and(|failure| !failure.is_final());
+        let was_open = std::mem::replace(&mut self.follows_failure, is_open);
+        let is_due =
+            (is_open || has_selected(context)) && self.checked_at.replace(now) != Some(now);
+        if (is_due || was_open && !is_open)
             && let Some(scene) = Scene::of(context)
         {
             blocks.extend(self.changes(&scene));
@@ -151,31 +146,31 @@ impl PrintedResults {
 
     fn changes(&mut self, scene: &Scene<'_>) -> Vec<Block> {
         let mut blocks = Vec::new();
-        if self.selected != scene.selected {
+        if has_selected(&scene.context) && self.selected != scene.selected {
             self.selected.clone_from(&scene.selected);
             blocks.extend(sentences::selection(scene));
         }
 
         let status = Status::of(scene);
-        let gist = Some(Gist::of(scene, &status));
-        if self.headline != gist {
-            self.headline = gist;
+        let words = Some(gist(scene, &status));
+        // A failure that has not taken effect yet is no news.
+        let is_unchanged = self.headline.is_none() && status.is_healthy() && self.follows_failure;
+        if self.headline != words && !is_unchanged {
+            self.headline = words;
             blocks.extend(sentences::status(scene, &status));
         }
         blocks
     }
 }
 
-impl Gist {
-    fn of(scene: &Scene<'_>, status: &Status) -> Self {
-        let text = String::from_iter(status.rows.iter().map(|row| row.text(scene)));
-        // Only a word that starts with a digit is a figure: `master-2` is a name.
-        let pieces = text.split(|sign: char| !sign.is_ascii_graphic());
-        let names = pieces.filter(|word| !word.starts_with(|sign: char| sign.is_ascii_digit()));
-        let chinese = text.chars().filter(|sign| !sign.is_ascii());
-        let words = String::from_iter(names) + &String::from_iter(chinese);
-        Self { words, steps: scene.steps().count() }
-    }
+/// A status without its figures, so that a counter in it does not print it again each second.
+fn gist(scene: &Scene<'_>, status: &Status) -> String {
+    let text = String::from_iter(status.rows.iter().map(|row| row.text(scene)));
+    // Only a word that starts with a digit is a figure: `master-2` is a name.
+    let pieces = text.split(|sign: char| !sign.is_ascii_graphic());
+    let names = pieces.filter(|word| !word.starts_with(|sign: char| sign.is_ascii_digit()));
+    let chinese = text.chars().filter(|sign| !sign.is_ascii());
+    String::from_iter(names) + &String::from_iter(chinese)
 }
 
 fn has_selected(context: &Context<'_>) -> bool {

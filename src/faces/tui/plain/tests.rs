@@ -222,12 +222,14 @@ fn an_object_is_selected_by_name_broken_and_repaired() {
     );
 
     let broken = learner.types(&["1", "wait 10s"]);
-    assert_has(&broken, &["Status: web has no endpoints", "0: restore the selector"]);
+    assert_has(&broken, &["Status: Service web has no ready endpoints", "0: restore the selector"]);
     let chart = learner.types(&["chart"]);
-    assert_has(&chart, &["no-endpoints at 0:0", "served from 0:0", ", failed"]);
+    assert_has(&chart, &["#1 at 0:0", "served from 0:0", ", failed"]);
     assert!(!chart.contains(|sign| ('─'..='◿').contains(&sign)), "{chart}");
 
-    assert_has(&learner.types(&["0", "wait 10s"]), &["Status: Repaired"]);
+    let repaired = learner.types(&["0", "wait 30s"]);
+    assert_has(&repaired, &["Status: Everything is healthy", "requests failed."]);
+    assert_has(&learner.types(&["headline"]), &["wrong selector (repaired"]);
 }
 
 #[test]
@@ -238,17 +240,56 @@ fn scaling_is_undone_and_a_counter_does_not_repeat_the_headline() {
     assert_has(&learner.types(&["+", replicas]), &["replicas=3"]);
     assert_has(&learner.types(&["undo", "resume", replicas]), &["replicas=2"]);
 
-    assert_has(&learner.types(&["4", "wait 10s"]), &["Status: Pending for", "Insufficient cpu"]);
+    assert_has(&learner.types(&["4", "wait 10s"]), &["is Pending", "Insufficient cpu"]);
     let later = learner.types(&["wait 5s", "wait 1m"]);
     assert!(!later.contains("Status:"), "{later}");
-    assert_has(&learner.types(&["headline"]), &["Status: Pending for 1m"]);
+    assert_has(&learner.types(&["headline"]), &["Status: web", "is Pending"]);
+}
+
+#[test]
+fn headline_prints_the_status_before_the_history() {
+    let mut learner = Learner::new();
+    learner.types(&[
+        "lab",
+        "select svc/web",
+        "1",
+        "wait 10s",
+        "label node node-1 rack=a",
+        "wait 10s",
+    ]);
+    let printed = learner.types(&["headline"]);
+    assert!(printed.starts_with("> headline\nStatus: Service web"), "{printed}");
+
+    let (status, history) = printed.split_once("History").expect(&printed);
+    assert_has(status, &["app=typo", "11 of 11"]);
+    assert_has(history, &["#1 ", "wrong selector (active", "#2 ", "label node node-1"]);
+}
+
+#[test]
+fn the_result_of_an_overlapping_failure_is_printed_by_the_wait_in_which_it_ends() {
+    let mut learner = Learner::new();
+    learner.types(&["lab", "select svc/web", "1", "wait 5s", "select pod/worker", "1"]);
+    let blocks = learner.plain.enter(&mut learner.app, "wait 1m");
+    let printed = String::from_iter(blocks.iter().map(Block::to_string));
+    assert_eq!(printed.matches("#2 ").count(), 1, "{printed}");
+    assert_has(&printed, &["SIGTERM"]);
+    assert!(!learner.types(&["wait 10s"]).contains("#2 "));
+}
+
+#[test]
+fn a_failure_in_a_lesson_prints_the_status_without_the_numbers_of_the_dashboard() {
+    let mut learner = Learner::new();
+    learner.types(&["pending-cpu", "1", "next"]);
+    let printed = learner.types(&["fault node-down", "wait 5s"]);
+    assert_has(&printed, &["is off"]);
+    assert!(!printed.contains("  0: ") && !printed.contains("  9: "), "{printed}");
 }
 
 #[test]
 fn the_best_fix_is_applied_and_the_failure_is_injected_again() {
     let mut learner = Learner::new();
     learner.types(&["lab", "actions", "1", "wait 10s"]);
-    assert_has(&learner.types(&["9", "wait 40s"]), &["preStop hook", "no request failed"]);
+    assert_has(&learner.types(&["9", "wait 40s"]), &["preStop hook", "→ 0 failed requests"]);
 }
 
 #[test]

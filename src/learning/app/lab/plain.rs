@@ -83,12 +83,12 @@ impl PrintedHistory {
     }
 
     fn of_row(&mut self, scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<Block> {
-        let (context, item) = (&scene.context, row.item);
+        let (context, live, item) = (&scene.context, &scene.active.view.lab.live, row.item);
         let stage = match row.standing {
             Standing::Coming => Stage::Next,
             Standing::Repaired if item.is_final() => Stage::Repaired,
             Standing::Refused => Stage::Over,
-            _ if item.is_over() => Stage::Over,
+            _ if item.is_over() && (item.is_final() || !live.is_behind()) => Stage::Over,
             _ => Stage::Begun,
         };
         let (title, first_stage) = (
@@ -113,13 +113,7 @@ impl PrintedHistory {
                 blocks.extend(
                     row.result(scene).into_iter().map(|sentence| Block::Text(sentence.text)),
                 );
-                let is_latest = scene
-                    .active
-                    .view
-                    .lab
-                    .live
-                    .last_failure()
-                    .is_some_and(|last| std::ptr::eq(last, item));
+                let is_latest = live.last_failure().is_some_and(|last| std::ptr::eq(last, item));
                 blocks.extend(
                     item.plan()
                         .filter(|_| is_latest && first_stage)

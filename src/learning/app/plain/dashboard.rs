@@ -75,7 +75,10 @@ pub fn status(scene: &Scene<'_>, status: &Status) -> Vec<Block> {
         blocks.extend(row.quotation.as_ref().map(|quotation| Block::Text(quotation.to_string())));
     }
     blocks.extend(status.verdict(scene).map(|(text, _)| line(&text)));
-    blocks.extend(remedies(scene));
+    // In a lesson, a number is an answer.
+    if scene.active.session.lesson().is_sandbox() {
+        blocks.extend(remedies(scene));
+    }
     blocks
 }
 
