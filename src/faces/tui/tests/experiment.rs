@@ -167,6 +167,7 @@ fn each_failure_of_the_lab_does_the_same_harms_when_it_is_saved_and_run() {
             let plan = failure::Plan::new(failure, session.cluster(), None).unwrap();
             lab.execute(session, podlab_app::lab::state::LabCommand::Break(plan.into()));
             while lab.awaits_result() {
+                assert!(session.elapsed() < SimDuration::from_secs(1_200), "{}", failure.name);
                 lab.run_for(session, SimDuration::from_secs(1));
                 lab.finish_measuring(session);
             }
@@ -190,7 +191,7 @@ fn an_experiment_announces_its_entries_and_keeps_every_result() {
 
     learner.resize(LARGE);
     learner.pass(15);
-    shows(&mut learner, "", &["no Pod matches", "A Service has the wrong port"]);
+    shows(&mut learner, "", &["matches no Pod", "A Service has the wrong port"]);
 
     // `podlab run broken-service` prints the same figure.
     watch_to_the_end(&mut learner);
@@ -207,6 +208,6 @@ fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
 
     learner.press("esc ctrl-z");
     learner.pass(8);
-    shows(&mut learner, "", &["no Pod matches"]);
+    shows(&mut learner, "", &["matches no Pod"]);
     assert!(!learner.press("tab").contains("You run"), "{}", learner.screen());
 }

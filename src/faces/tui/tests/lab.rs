@@ -1,5 +1,6 @@
-//! The list of failures and their accounts, as a learner uses them in a lesson.
+//! The failure list, the status and the history, as a learner uses them in a lesson.
 
+use podlab_app::lab::state::Shown;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
 
@@ -17,8 +18,24 @@ pub(super) fn assert_says(learner: &mut Learner, expected: &str) {
     assert!(pane(learner).contains(expected), "{expected}\n{}", learner.screen());
 }
 
-/// Presses enter until the account has ended and its protections are compared.
+/// Expects a text in the status below the lesson.
+#[track_caller]
+fn assert_status(learner: &mut Learner, expected: &str) {
+    let task = Vec::from_iter(learner.panes().task.split_whitespace()).join(" ");
+    assert!(task.contains(expected), "{expected}\n{}", learner.screen());
+}
+
+/// It is the first row of the failure list.
+pub(super) fn open_history(learner: &mut Learner) {
+    finish_work(learner);
+    if learner.app.ui.active.as_ref().unwrap().view().lab.shown != Some(Shown::Account) {
+        learner.press("? x home enter");
+    }
+}
+
+/// Presses enter in the history until every action has its result, and the fixes are compared.
 pub(super) fn skip_to_the_end(learner: &mut Learner) {
+    open_history(learner);
     for _ in 0..30 {
         while crate::app::lab::has_work(&learner.app.ui) {
             learner.app.tick(0);
@@ -39,7 +56,7 @@ fn the_first_failure_of_the_list_leaves_a_pod_pending() {
 
     learner.press("enter");
     learner.wait(SimDuration::from_secs(1));
-    assert_says(&mut learner, "stays Pending: 0/6 nodes are available");
+    assert_status(&mut learner, "is Pending");
 
     skip_to_the_end(&mut learner);
     insta::assert_snapshot!("result-80x24", learner.screen());
@@ -51,21 +68,21 @@ fn a_failure_that_is_typed_at_the_prompt_is_found_in_the_list() {
         let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("'{line}' enter enter"));
         learner.wait(SimDuration::from_secs(1));
-        assert_says(&mut learner, "stays Pending: 0/6 nodes are available");
+        assert_status(&mut learner, "requests 5 cpu");
     }
 }
 
 #[test]
 fn a_typed_failure_strikes_the_target_that_follows_its_name() {
     for (line, expected) in [
-        ("break sigterm deploy/worker", "One worker Pod is deleted."),
-        ("sigterm worker", "One worker Pod is deleted."),
-        ("podlab break node-down node-3", "node-3 loses power."),
+        ("break sigterm deploy/worker", "worker"),
+        ("sigterm worker", "worker"),
+        ("podlab break node-down node-3", "node-3 is off"),
     ] {
         let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("'{line}' enter enter"));
         learner.wait(SimDuration::from_secs(1));
-        assert_says(&mut learner, expected);
+        assert_status(&mut learner, expected);
     }
 }
 
@@ -105,7 +122,8 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
     assert_says(&mut learner, "status.phase=Pending");
     learner.press("enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "This does not recover by itself.");
+    assert_says(&mut learner, "is Pending");
+    assert_says(&mut learner, "make Pending active");
 
     learner.press("? p");
     skip_to_the_end(&mut learner);
@@ -131,7 +149,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
 }
 
 #[test]
-fn undoing_the_first_of_two_failures_leaves_neither() {
+fn repairing_the_first_of_two_failures_leaves_the_second() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
     for line in ["fault pending", "sleep 3", "fault image-pull", "sleep 3"] {
         learner.run(line);
@@ -139,7 +157,13 @@ fn undoing_the_first_of_two_failures_leaves_neither() {
 
     learner.press("? x down enter");
     skip_to_the_end(&mut learner);
-    assert_says(&mut learner, "Recovery took");
+    assert_says(&mut learner, "make Pending repaired");
+    assert_says(&mut learner, "has the status");
+    assert_eq!(learner.press("? x").matches("Repair:").count(), 1, "{}", learner.screen());
+
+    learner.press("enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "Everything is healthy");
     assert!(!learner.press("? x").contains("Repair:"));
 }
 
@@ -156,13 +180,45 @@ fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
 }
 
 #[test]
-fn while_a_question_is_open_the_account_gives_nothing_away() {
+fn while_a_question_is_open_a_failure_gives_nothing_away() {
     let mut learner = Learner::at("worker-dies", LARGE);
     assert!(learner.session().lesson().shown_question().is_some());
 
     learner.run("fault node-down");
     learner.wait(SimDuration::from_secs(2));
-    assert_says(&mut learner, "The report would reveal the answer");
+    assert_status(&mut learner, "is off");
+    let task = learner.panes().task;
+    assert!(!task.contains("NotReady") && !task.contains("Next"), "{task}");
+    assert!(!learner.press("? x").contains("History"), "{}", learner.screen());
+
+    crate::app::keyboard::give_to_script(&mut learner.app.ui);
+    learner.press("'sigterm' enter");
+    assert_says(&mut learner, "would reveal the answer");
+}
+
+#[test]
+fn scripted_keys_in_the_history_keep_their_effect() {
+    let mut learner = Learner::at("lab", LARGE);
+    crate::app::keyboard::give_to_script(&mut learner.app.ui);
+    let is_broken = |learner: &mut Learner, keys: &str| {
+        learner.press(keys);
+        skip_to_the_end(learner);
+        learner.app.ui.active.as_ref().unwrap().view().lab.undoable().is_some()
+    };
+    assert!(is_broken(&mut learner, "x 'wrong-port' enter"));
+
+    learner.press("left");
+    assert!(learner.session().is_in_the_past(), "{}", learner.screen());
+    learner.press("enter");
+    assert!(!learner.session().is_in_the_past());
+
+    for (key, expected) in [("p", false), ("a", true), ("u", false)] {
+        assert_eq!(is_broken(&mut learner, key), expected, "{key}\n{}", learner.screen());
+    }
+    assert!(learner.press("s").contains("wrong-port-1.yaml"), "{}", learner.screen());
+    assert!(learner.press("o").contains(".html"), "{}", learner.screen());
+    learner.press("l");
+    assert_ne!(learner.session().scenario().name(), "lab");
 }
 
 /// Lets a skip or a repair run to its end.
@@ -175,10 +231,9 @@ pub(super) fn finish_work(learner: &mut Learner) {
 
 #[test]
 fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
-    for (key, remark, is_still_pending) in [
-        ("enter", "This was repaired first: A Pod stays Pending.", false),
-        ("tab", "Already broken: The rollout of deployment/web", true),
-    ] {
+    for (key, remark, is_still_pending) in
+        [("enter", "make Pending repaired", false), ("tab", "make Pending active", true)]
+    {
         // Only a sandbox repairs first, and there the list belongs to scripts and to the web app.
         let mut learner = Learner::at("lab", LARGE);
         crate::app::keyboard::give_to_script(&mut learner.app.ui);

@@ -104,7 +104,8 @@ fn an_edit_is_no_failure_and_counts_in_the_next_run() {
     let mut learner = after("sigterm");
     learner.run("kubectl scale deployment web --replicas=3");
     learner.wait(SimDuration::from_secs(2));
-    assert_says(&mut learner, "One web Pod is deleted.");
+    assert_says(&mut learner, "delete (SIGTERM) finished");
+    assert_says(&mut learner, "With a 10s preStop sleep");
     assert_says(&mut learner, "changes since then: replicas: 3");
 
     learner.press("'again' enter");

@@ -1,8 +1,8 @@
 //! Every action on every kind of object works and can be undone, or says why not.
 
 use podlab_app::action::Action;
-use podlab_app::dashboard::Command;
 use podlab_app::dashboard::scene::node_key;
+use podlab_app::dashboard::{Command, actions};
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::Progress;
@@ -53,8 +53,7 @@ impl Learner {
         }
 
         self.pass(3);
-        let step =
-            self.scene(|scene| scene.steps().last().unwrap().clone());
+        let step = self.scene(|scene| scene.steps().last().unwrap().clone());
         if let podlab_lab::StepKind::Script { number, .. } = step.kind {
             let progress = Progress::of(self.session().cluster(), number);
             assert!(!matches!(progress, Progress::Refused(_)), "{key} on {object}: {progress:?}");
@@ -105,7 +104,7 @@ fn an_action_that_cannot_work_is_dimmed_and_says_why() {
     assert_eq!(available(&mut user, &pod), "124+-");
 
     let dimmed = Vec::from_iter(
-        user.report().actions.iter().filter(|it| !it.is_available).map(|it| it.number),
+        user.scene(actions::numbered).iter().filter(|it| !it.is_available).map(|it| it.number),
     );
     assert_eq!(dimmed, [3]);
     assert!(user.press("3").contains("readiness probe"));
@@ -141,9 +140,9 @@ fn a_repair_does_not_restore_lost_data() {
     user.move_to("down", Kind::PersistentVolumeClaim, "data-db-0");
     user.press("2");
     user.pass(40);
-    assert!(user.report().headline.text.contains("data is gone"), "{}", user.screen());
+    assert!(user.screen().contains("data lost"), "{}", user.screen());
 
     user.press("0");
     user.pass(20);
-    assert!(user.report().headline.text.contains("data is gone"), "{}", user.screen());
+    assert!(user.screen().contains("data lost"), "{}", user.screen());
 }

@@ -1,13 +1,16 @@
 //! The dashboard, as a user drives it with keys and clicks.
 
-// mod actions;
+mod actions;
+mod history;
 mod keys;
 mod saving;
-// mod subjects;
+mod status;
+mod subjects;
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_app::dashboard::history::History;
+use podlab_app::dashboard::history::{History, HistoryRow, Impact};
+use podlab_app::dashboard::repair;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::Status;
 use podlab_app::screen_name::ScreenName;
@@ -49,14 +52,46 @@ impl Learner {
         self.scene(Status::of)
     }
 
-    /// The status, and then the result of the latest action.
+    /// Each row of the status with its quotation, and then the result of the latest action.
     fn told(&self) -> String {
         self.scene(|scene| {
-            let (status, history) = (Status::of(scene), History::of(scene));
-            let rows = status.rows.iter().map(|row| row.text(scene));
-            let result = history.featured().map(|row| row.paragraph(scene));
-            Vec::from_iter(rows.chain(result)).join("\n")
+            let mut lines = Vec::new();
+            for row in &Status::of(scene).rows {
+                lines.push(row.text(scene));
+                lines.extend(row.quotation.as_ref().map(ToString::to_string));
+            }
+            let result = |row: &HistoryRow<'_>| match lines.is_empty() {
+                true => row.paragraph(scene),
+                false => row.line(scene),
+            };
+            lines.extend(History::of(scene).featured().map(result));
+            lines.join("\n")
         })
+    }
+
+    #[track_caller]
+    fn assert_told(&mut self, facts: &[&str]) {
+        let told = self.told();
+        assert!(
+            facts.iter().all(|fact| told.contains(fact)),
+            "{facts:?}\n{told}\n{}",
+            self.screen()
+        );
+    }
+
+    #[track_caller]
+    fn assert_healthy(&mut self) {
+        assert!(self.status().is_healthy(), "{}", self.screen());
+    }
+
+    /// The label of the key `0`.
+    fn repair(&self) -> Option<String> {
+        self.scene(repair::of).map(|repair| repair.label)
+    }
+
+    /// The failed requests of each row of the history.
+    fn impacts(&self) -> Vec<Impact> {
+        self.scene(|scene| History::of(scene).rows.iter().map(|row| row.impact).collect())
     }
 
     fn selected(&self) -> ObjectKey {
@@ -69,7 +104,10 @@ impl Learner {
         while active.view().lab.is_skipping() {
             active.with_lab(|lab, session| lab.work(session));
         }
-        active.with_lab(|lab, session| lab.run_for(session, SimDuration::from_secs(seconds)));
+        active.with_lab(|lab, session| {
+            lab.run_for(session, SimDuration::from_secs(seconds));
+            lab.finish_measuring(session);
+        });
         self.app.settle();
     }
 

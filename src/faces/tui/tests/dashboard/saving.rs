@@ -53,7 +53,9 @@ fn check(session: &Session, workload: &str) {
     }
 
     assert!(programme.items.iter().all(|item| item.error().is_none()), "{text}");
-    assert_eq!(programme.items.len(), user.step_count(), "{text}");
+    // The file has a repair as the `for` of its failure.
+    let steps = user.scene(|scene| scene.steps().filter(|step| !step.is_repair()).count());
+    assert_eq!(programme.items.len(), steps, "{text}");
     assert_eq!(outcome(run.cluster()), outcome(user.session().cluster()), "{text}");
 
     // Commands take effect a few milliseconds sooner or later, so other requests reach a stopping Pod.

@@ -1,6 +1,7 @@
 //! The six main failures: few keys to cause each, one to repair it, and everything in sight.
 
-use podlab_app::symbols::{Glyphs, Meaning};
+use podlab_app::dashboard::history::Impact;
+use podlab_app::symbols::Glyphs;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::Language;
 use podlab_session::Session;
@@ -18,7 +19,7 @@ struct Subject {
     name: &'static str,
     key: &'static str,
     seconds: u64,
-    /// Facts that the headline or its message has to contain.
+    /// Facts that the status, or else the result, has to contain.
     facts: &'static [&'static str],
     /// Whether the cluster stays broken until the user repairs it.
     lasts: bool,
@@ -30,7 +31,7 @@ const PENDING: Subject = Subject {
     name: "",
     key: "4",
     seconds: 12,
-    facts: &["Pending", "5 CPUs", "FailedScheduling", "Insufficient cpu"],
+    facts: &["Pending", "5 cpu", "FailedScheduling", "Insufficient cpu"],
     lasts: true,
 };
 const SIGTERM: Subject =
@@ -39,7 +40,7 @@ const SERVICE: Subject = Subject {
     arrow: "up",
     kind: Kind::Service,
     key: "1",
-    facts: &["no endpoints", "app=typo"],
+    facts: &["no ready endpoints", "app=typo"],
     ..PENDING
 };
 const VOLUME: Subject = Subject {
@@ -54,32 +55,39 @@ const MASTER: Subject = Subject {
     name: "master",
     key: "1",
     seconds: 30,
-    facts: &["master-", "no request failed"],
+    facts: &["master-", "keeps its quorum", " 0 failed"],
     ..PENDING
 };
 const QUOTA: Subject = Subject {
     kind: Kind::ResourceQuota,
     key: "1",
-    facts: &["Quota is full", "FailedCreate", "exceeded quota"],
+    facts: &["limits pods to", "FailedCreate", "exceeded quota"],
     ..PENDING
 };
 
+/// The highlighted problem, or else the result. A repair may stand between its first row and its second.
+#[track_caller]
+fn assert_headline_is_whole(user: &mut Learner) {
+    let (screen, status) = (user.screen(), user.status());
+    let problem = user.scene(|scene| Some(status.rows[status.highlighted(scene)?].text(scene)));
+    let told = problem.unwrap_or_else(|| user.told());
+    let repair = user.repair().map_or_else(String::new, |label| format!("0 {label}"));
+    let shown = words(&screen.replace(&repair, ""));
+    assert!(shown.contains(&words(&told)), "{told}\n{screen}");
+}
+
 fn assert_in_sight(user: &mut Learner, claim: &str, quota: &str) {
-    let (screen, report) = (user.screen(), user.report());
-    assert!(
-        words(&screen).contains(&words(&report.headline.text)),
-        "the headline is cut\n{screen}"
-    );
+    let screen = user.screen();
+    assert_headline_is_whole(user);
     for name in ["master-1", "master-2", "master-3", "etcd ", claim] {
         assert!(screen.contains(name), "no {name}\n{screen}");
     }
     assert!(words(&screen).contains(&format!("quota{quota}")), "no quota\n{screen}");
     assert!(
-        screen
-            .lines()
-            .any(|line| line.trim_start().starts_with("requests") && line.ends_with("failed")),
+        screen.lines().any(|line| line.trim_start().starts_with("requests")),
         "no chart\n{screen}"
     );
+    assert!(screen.contains("failed") || screen.contains("succeeded"), "no count\n{screen}");
     assert!(screen.contains('╵'), "no time axis\n{screen}");
 }
 
@@ -90,25 +98,18 @@ fn check(subject: &Subject, session: &Session, claim: &str, quota: &str) {
 
     user.press(subject.key);
     user.pass(subject.seconds);
-    let headline = user.report().headline.clone();
-    let told = format!("{} {}", headline.text, headline.message.unwrap_or_default());
-    assert!(subject.facts.iter().all(|fact| told.contains(fact)), "{told}\n{}", user.screen());
+    user.assert_told(subject.facts);
     for size in SIZES {
         user.resize(size);
         assert_in_sight(&mut user, claim, quota);
     }
 
-    assert_eq!(user.report().repair.is_some(), subject.lasts);
+    assert_eq!(user.repair().is_some(), subject.lasts);
     if subject.lasts {
         user.press("0");
         user.pass(45);
-        let report = user.report();
-        assert_eq!(
-            (report.headline.meaning, report.more, &report.repair),
-            (Meaning::Good, 0, &None),
-            "{}",
-            user.screen()
-        );
+        user.assert_healthy();
+        assert_eq!(user.repair(), None);
     }
     let pods = user.session().cluster().all::<Pod>();
     assert!(
@@ -141,12 +142,12 @@ fn two_clicks_cause_a_failure_and_one_repairs_it() {
     user.click("svc    web");
     user.click("wrong selector");
     user.pass(5);
-    assert!(user.report().headline.text.contains("app=typo"));
+    user.assert_told(&["app=typo"]);
 
-    let label = user.report().repair.clone().unwrap();
+    let label = user.repair().unwrap();
     user.click(&label);
     user.pass(10);
-    assert_eq!(user.report().headline.meaning, Meaning::Good);
+    user.assert_healthy();
 }
 
 #[test]
@@ -156,8 +157,13 @@ fn two_masters_off_lose_the_quorum_and_one_key_restores_it() {
     user.press("left left 1 right 1");
     user.pass(12);
     assert!(!user.session().cluster().etcd_summary().has_quorum());
-    assert!(user.report().headline.text.contains("No quorum"));
+    user.assert_told(&["no quorum"]);
     assert!(user.screen().contains("etcd 1/3"));
+
+    user.press("0");
+    user.pass(40);
+    assert!(user.session().cluster().etcd_summary().has_quorum());
+    assert!(user.screen().contains("etcd 2/3"), "the other failure stays\n{}", user.screen());
 
     user.press("0");
     user.pass(40);
@@ -179,13 +185,12 @@ fn a_rollout_that_a_quota_blocks_is_not_reported_as_finished() {
     user.move_to("down", Kind::ResourceQuota, "shop");
     user.press("2");
     user.pass(20);
-    let headline = user.report().headline.clone();
-    assert_eq!(headline.meaning, Meaning::Bad, "{}", user.screen());
-    assert!(headline.message.unwrap().contains("exceeded quota"));
+    assert_eq!(user.status().problem_count(), 1, "{}", user.screen());
+    user.assert_told(&["exceeded quota"]);
 
     user.press("0");
     user.pass(30);
-    assert_eq!(user.report().headline.meaning, Meaning::Good, "{}", user.screen());
+    user.assert_healthy();
 }
 
 #[test]
@@ -193,15 +198,18 @@ fn a_wrong_port_is_named_at_once_and_its_repair_never_looks_failed() {
     let mut user = open(&LAB, SIZES[0]);
     user.press("up 2");
     user.pass(1);
-    assert!(user.report().headline.text.contains("9999"), "{}", user.screen());
+    user.assert_told(&["9999"]);
 
     user.pass(10);
     user.press("0");
     for _ in 0..15 {
         user.pass(1);
-        assert!(!user.report().headline.text.contains("fail"), "{}", user.screen());
+        // Requests fail until kube-proxy has followed, but the port is no longer blamed.
+        let told = user.told();
+        assert!(!told.contains("9999") && !told.contains("active"), "{}", user.screen());
+        assert_eq!(user.repair(), None);
     }
-    assert_eq!(user.report().headline.meaning, Meaning::Good, "{}", user.screen());
+    user.assert_healthy();
 }
 
 #[test]
@@ -218,7 +226,7 @@ fn the_grace_period_counts_down_and_a_second_key_forces_the_deletion() {
         "{}",
         user.screen()
     );
-    assert!(user.report().headline.text.contains("PID 1"));
+    user.assert_told(&["PID 1"]);
 
     user.press("1");
     user.pass(3);
@@ -244,23 +252,20 @@ fn nine_applies_the_tested_fix_and_the_same_failure_then_fails_no_request() {
     let mut user = open(&LAB, SIZES[0]);
     user.press("1");
     user.pass(10);
-    assert_eq!(user.report().headline.meaning, Meaning::Bad);
+    let [Impact::Count(before @ 1..)] = user.impacts()[..] else { panic!("{}", user.screen()) };
 
     user.apply_fix();
-    let headline = user.report().headline.clone();
-    assert!(
-        headline.text.contains("preStop") && headline.meaning == Meaning::Good,
-        "{}",
-        user.screen()
-    );
+    user.assert_healthy();
+    user.assert_told(&["preStop"]);
+    assert_eq!(user.impacts(), [Impact::Count(before), Impact::Compared { before, after: 0 }]);
 }
 
 #[test]
-fn a_typed_command_gets_a_headline() {
+fn what_a_typed_command_breaks_is_reported_and_repaired() {
     let mut user = open(&LAB, SIZES[0]);
     user.run("kubectl scale deployment web --replicas=9");
     user.pass(10);
-    assert!(user.report().headline.text.contains("6 of its 9"), "{}", user.screen());
+    user.assert_told(&["web is missing 3 Pods"]);
 
     user.press("esc 0");
     user.pass(15);
@@ -275,7 +280,7 @@ fn every_language_works_in_ascii_without_colour() {
         user.press("4");
         user.pass(10);
         let screen = user.screen();
-        assert!(words(&screen).contains(&words(&user.report().headline.text)), "{screen}");
+        assert_headline_is_whole(&mut user);
         assert!(language != Language::English || screen.is_ascii(), "{screen}");
         assert!(!screen.contains("dashboard-"), "{screen}");
     }
@@ -308,7 +313,7 @@ fn five_masters_outlast_the_loss_of_the_same_two() {
 }
 
 #[test]
-fn after_a_repair_the_headline_is_about_the_failure_that_is_left() {
+fn after_a_repair_the_status_is_about_the_failure_that_is_left() {
     let mut user = open(&LAB, SIZES[0]);
     user.press("up 1");
     user.pass(100);
@@ -317,7 +322,7 @@ fn after_a_repair_the_headline_is_about_the_failure_that_is_left() {
     user.pass(100);
     user.press("0");
     user.pass(30);
-    assert!(user.report().headline.text.contains("app=typo"), "{}", user.screen());
+    user.assert_told(&["app=typo"]);
 }
 
 #[test]

@@ -1,0 +1,140 @@
+//! The status stays true after a second action, and keeps the secrets of a lesson.
+
+use podlab_app::dashboard::fixes::Offer;
+use podlab_app::dashboard::history::Impact;
+use podlab_app::dashboard::status::FailureRate;
+use podlab_model::Kind;
+use podlab_scenario::incident::{self, IncidentName, Topic};
+use podlab_scenario::load;
+
+use super::{LAB, Learner, open};
+use crate::tests::{LARGE, SMALL};
+
+fn with_broken_service() -> Learner {
+    let mut user = open(&LAB, SMALL);
+    user.move_to("up", Kind::Service, "web");
+    user.press("1");
+    user.pass(10);
+    user
+}
+
+#[test]
+fn a_harmless_command_does_not_hide_a_broken_service() {
+    let mut user = with_broken_service();
+    user.run("kubectl label node node-1 rack=a");
+    user.pass(30);
+    user.press("esc");
+
+    assert_eq!(user.status().rate, Some(FailureRate { failed: 11, sent: 11 }));
+    user.assert_told(&["web", "app=typo"]);
+    let screen = user.screen();
+    assert!(screen.contains("app=typo") && !screen.contains("recovered"), "{screen}");
+}
+
+#[test]
+fn a_pod_without_a_service_is_not_blamed_for_failed_requests() {
+    let mut user = with_broken_service();
+    user.move_to("down", Kind::Deployment, "worker");
+    user.move_to("right", Kind::Pod, "worker");
+    user.press("1");
+    user.pass(45);
+
+    let impacts = user.impacts();
+    assert!(matches!(impacts[..], [Impact::Count(500..), Impact::Count(0)]), "{impacts:?}");
+}
+
+#[test]
+fn a_blocked_database_is_named_with_its_share_of_the_requests() {
+    let mut user = open(&LAB, SMALL);
+    user.move_to("down", Kind::Service, "db");
+    user.press("3");
+    user.pass(20);
+
+    assert_eq!(user.status().rate, Some(FailureRate { failed: 1, sent: 11 }));
+    user.assert_told(&["db", "/order"]);
+    let screen = user.screen();
+    assert!(screen.contains("1 of 11") && screen.contains("/order"), "{screen}");
+}
+
+#[test]
+fn a_lesson_does_not_report_a_recovery_while_its_dns_is_down() {
+    let mut learner = Learner::at("dns-outage", LARGE);
+    learner.leave_step();
+    learner.pass(30);
+    learner.run("kubectl label node node-1 rack=a");
+    for _ in 0..6 {
+        learner.pass(10);
+        assert!(learner.status().problem_count() > 0, "{}", learner.screen());
+        let task = learner.panes().task;
+        assert!(!task.contains("healthy") && !task.contains("recovered"), "{task}");
+    }
+}
+
+/// The Service of a lesson selects no Pod, and its first step has these fields.
+fn lesson_with(step: &str) -> Learner {
+    let text = format!(
+        r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {{name: secret}}
+spec:
+  title: Secret
+  timeline:
+  - at: 0s
+    run:
+    - kubectl create deployment web --image=nginx:1.27
+    - kubectl expose deployment web --port=80
+  load: [{{name: web, target: 'http://web', rate: 5}}]
+  steps:
+  - say: Look.
+    goal: {{title: Wait, expr: "exists('Namespace', 'never')"}}
+    {step}
+"#
+    );
+    let mut learner = Learner::of(load("secret.yaml", &text).unwrap().into(), LARGE);
+    learner.pass(20);
+    learner.run("fault no-endpoints");
+    learner.pass(10);
+    learner
+}
+
+#[track_caller]
+fn assert_only_symptoms(learner: &mut Learner) {
+    let (status, screen) = (learner.status(), learner.screen());
+    assert!(status.problem_count() > 0, "{screen}");
+    for row in &status.rows {
+        assert!(row.detail.is_none() && row.quotation.is_none(), "{row:?}");
+    }
+    assert_eq!((learner.repair(), learner.impacts()), (None, Vec::new()));
+    assert!(learner.scene(Offer::of).is_none());
+    assert!(!screen.contains("typo"), "{screen}");
+    assert!(!learner.press("? x").contains("Repair:"), "{}", learner.screen());
+}
+
+#[test]
+fn a_question_and_a_puzzle_show_only_symptoms() {
+    let question = "predict: {ask: 'Why?', options: [One, Two], answer: 0, because: It is one.}";
+    for step in [question, "picture: {puzzle: true}"] {
+        assert_only_symptoms(&mut lesson_with(step));
+    }
+
+    let mut learner = lesson_with(question);
+    learner.press("'1' enter");
+    learner.assert_told(&["app=typo"]);
+}
+
+#[test]
+fn an_exam_and_an_incident_show_only_symptoms() {
+    let name = IncidentName { topic: Some(Topic::Network), level: 1, number: 1 };
+    let incident = incident::scenario(&name).unwrap();
+    let mut learner = Learner::of(incident, LARGE);
+    learner.run("kubectl run broken --image=nginx:0.0.0-missing");
+    learner.pass(30);
+    assert_only_symptoms(&mut learner);
+
+    // The cluster view has only the namespace of the first task.
+    let mut learner = Learner::at("exam-ckad-1", LARGE);
+    learner.run("kubectl run broken -n osier --image=nginx:0.0.0-missing");
+    learner.pass(30);
+    assert_only_symptoms(&mut learner);
+}
