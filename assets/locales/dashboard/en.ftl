@@ -120,6 +120,7 @@ dashboard-cannot-remove-node = Nodes cannot be removed. Press 3 to drain this on
 
 ## The key 0, by the name of the failure that it repairs
 
+dashboard-repair = repair
 dashboard-repair-named = repair: { $title }
 dashboard-repair-pending = restore CPU request
 dashboard-repair-image-pull = roll back

@@ -106,6 +106,7 @@ dashboard-already-zero = 已经是零了。
 dashboard-no-spare-node = 这个集群无法再添加节点。
 dashboard-cannot-remove-node = 节点无法移除。按 3 排空这个节点，或按 1 关闭电源。
 
+dashboard-repair = 修复
 dashboard-repair-named = 修复：{ $title }
 dashboard-repair-pending = 还原资源请求
 dashboard-repair-image-pull = 回滚

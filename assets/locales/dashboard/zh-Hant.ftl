@@ -106,6 +106,7 @@ dashboard-already-zero = 已經是零了。
 dashboard-no-spare-node = 這個叢集無法再新增節點。
 dashboard-cannot-remove-node = 節點無法移除。按 3 排空這個節點，或按 1 關閉電源。
 
+dashboard-repair = 修復
 dashboard-repair-named = 修復：{ $title }
 dashboard-repair-pending = 還原資源請求
 dashboard-repair-image-pull = 回滾
