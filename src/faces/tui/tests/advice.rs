@@ -42,8 +42,8 @@ fn recommended(text: &str) -> String {
 
 #[test]
 fn from_every_pane_the_keys_of_the_task_lead_back_and_then_on() {
-    let account = "? x 'node loses power' enter wait:2s";
-    for detour in [WHY, STORAGE, "? x", account, "? /", "'docs pod' enter", "? [ esc"] {
+    let history = "? x 'node loses power' enter wait:2s ? x home enter";
+    for detour in [WHY, STORAGE, "? x", history, "? /", "'docs pod' enter", "? [ esc"] {
         let mut learner = after(detour);
         for is_back in [false, true] {
             let panes = learner.panes();

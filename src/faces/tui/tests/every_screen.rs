@@ -95,7 +95,7 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Inspect => ("? 3 i", 1),
         S::Fault => ("? x 'power off' enter", 1),
         S::Failures => ("? x", 0),
-        S::Account => ("? x 'node loses power' enter", 0),
+        S::Account => ("? x 'node loses power' enter wait:1s ? x home enter", 0),
         S::Why => ("? w", 0),
         S::Reference => ("'docs pvc' enter", 0),
         S::Help => ("? ?", 0),
