@@ -2,6 +2,7 @@
 
 mod actions;
 mod history;
+mod judge;
 mod keys;
 mod saving;
 mod status;
