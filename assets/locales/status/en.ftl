@@ -91,8 +91,13 @@ status-finalizer = { $count ->
     }
 status-rolling-out = { $name } is rolling out
 status-lacking = { $count ->
+    [0] { $name } cannot create a new Pod
     [one] { $name } is missing 1 Pod
     *[other] { $name } is missing { $count } Pods
+    }
+status-system-unready = { $count ->
+    [one] 1 { $name } Pod is not ready
+    *[other] { $count } { $name } Pods are not ready
     }
 status-job-failed = Job { $name } has failed
 status-namespace-held = Namespace { $name } stays Terminating

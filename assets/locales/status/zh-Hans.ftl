@@ -49,7 +49,11 @@ status-out-of-memory = { $name } 被 OOMKilled
 status-unstable = { $name } 已重启 { $count } 次
 status-finalizer = { $name } 在等待 finalizer
 status-rolling-out = { $name } 正在滚动更新
-status-lacking = { $name } 缺少 { $count } 个 Pod
+status-lacking = { $count ->
+    [0] { $name } 无法创建新的 Pod
+    *[other] { $name } 缺少 { $count } 个 Pod
+    }
+status-system-unready = { $name } 有 { $count } 个 Pod 未就绪
 status-job-failed = Job { $name } 已失败
 status-namespace-held = 命名空间 { $name } 停在 Terminating
 status-unlisted = 命名空间 { $name } 中有 { $count } 个 Pod 不正常

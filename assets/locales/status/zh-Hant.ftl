@@ -49,7 +49,11 @@ status-out-of-memory = { $name } 被 OOMKilled
 status-unstable = { $name } 已重新啟動 { $count } 次
 status-finalizer = { $name } 在等待 finalizer
 status-rolling-out = { $name } 正在滾動更新
-status-lacking = { $name } 缺少 { $count } 個 Pod
+status-lacking = { $count ->
+    [0] { $name } 無法建立新的 Pod
+    *[other] { $name } 缺少 { $count } 個 Pod
+    }
+status-system-unready = { $name } 有 { $count } 個 Pod 未就緒
 status-job-failed = Job { $name } 已失敗
 status-namespace-held = 命名空間 { $name } 停在 Terminating
 status-unlisted = 命名空間 { $name } 中有 { $count } 個 Pod 不正常

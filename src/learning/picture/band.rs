@@ -64,6 +64,9 @@ pub struct Group {
 pub struct Rest {
     pub workloads: usize,
     pub spread: Spread,
+    /// Those of the system's workloads that have too few ready Pods, and how many they lack.
+    #[serde(skip)]
+    pub unready: Vec<(Id, u32)>,
 }
 
 impl Group {
@@ -165,7 +168,11 @@ impl Band {
         wanted.extend(dns.filter(|id| source.find(id.kind, namespace, &id.name).is_some()));
         let (ids, more_services) = service_ids(source, namespace, wanted, is_open);
 
-        let mut rest = Rest { workloads: 0, spread: Spread::over(source.seating.count()) };
+        let mut rest = Rest {
+            workloads: 0,
+            spread: Spread::over(source.seating.count()),
+            unready: Vec::new(),
+        };
         let families = choose(source, families, &ids, if is_open { room } else { 0 }, &mut rest);
 
         let mut groups = Vec::new();
@@ -286,6 +293,9 @@ fn choose<'a>(
             chosen.push(family);
         } else {
             rest.add(&family.spread);
+            if is_system(family.head.namespace()) && family.unready() > 0 {
+                rest.unready.push((Id::of(family.head), family.unready()));
+            }
         }
     }
     chosen

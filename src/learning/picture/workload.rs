@@ -215,6 +215,13 @@ impl<'a> Family<'a> {
         }
     }
 
+    pub(crate) fn unready(&self) -> u32 {
+        match self.progress() {
+            Progress::Ready { ready, wanted } => wanted.saturating_sub(ready),
+            _ => 0,
+        }
+    }
+
     fn missing(&self) -> u32 {
         match self.progress() {
             Progress::Ready { wanted, .. } => wanted.saturating_sub(self.active),

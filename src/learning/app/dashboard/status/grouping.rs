@@ -8,6 +8,8 @@ use podlab_cluster::trace::Source;
 use podlab_engine::Sort;
 use podlab_explain::diagnosis::{Diagnosis, Health, Subject, diagnose};
 use podlab_lab::recording::{self, Machine, State};
+use podlab_model::core::Node;
+use podlab_model::node::NodeExt;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::Id;
 use podlab_picture::lane::Power;
@@ -43,7 +45,7 @@ enum Tie {
 pub(super) fn groups(scene: &Scene<'_>) -> Vec<Group> {
     let mut problems =
         Vec::from_iter(problem::all(&scene.picture).into_iter().map(|dated| dated.problem));
-    for recorded in recorded_problems(scene) {
+    for recorded in recorded_problems(scene).into_iter().chain(undrawn_problems(scene, &problems)) {
         if !problems
             .iter()
             .any(|known| object_of(known).is_some() && object_of(known) == object_of(&recorded))
@@ -116,6 +118,30 @@ fn recorded_problems(scene: &Scene<'_>) -> Vec<Problem> {
             Some(State::Endpoints { is_misrouted: true, .. })
         ) {
             problems.push(Problem::Misrouted { service: service.id.clone() });
+        }
+    }
+    problems
+}
+
+/// The problems of what has no row in the picture: the system's workloads, and the masters' Nodes.
+fn undrawn_problems(scene: &Scene<'_>, known: &[Problem]) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for machine in scene.picture.control_plane.iter().flat_map(|plane| &plane.machines) {
+        let node = scene.cluster.object(&node_key(&machine.name));
+        if node.as_ref().and_then(|node| node.get::<Node>()).is_some_and(|node| !node.is_ready()) {
+            problems.push(Problem::NodeNotReady { node: Id(node_key(&machine.name)), pods: 0 });
+        }
+    }
+
+    // A DaemonSet would only repeat that a machine is down.
+    let is_down = |problem: &Problem| {
+        matches!(problem, Problem::Master { .. } | Problem::NodeNotReady { .. })
+    };
+    let has_machine_down = known.iter().chain(&problems).any(is_down);
+    for (workload, missing) in scene.picture.bands.iter().flat_map(|band| band.rest.unready.clone())
+    {
+        if workload.kind != Kind::DaemonSet || !has_machine_down {
+            problems.push(Problem::Lacking { workload, missing });
         }
     }
     problems

@@ -160,6 +160,19 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
                 detail: None,
             }
         }
+        // Only a master has no lane.
+        Problem::NodeNotReady { .. } => {
+            explained(Severity::Warning, named("status-node-not-ready"))
+        }
+        // The picture only counts the Pods of the system's workloads.
+        Problem::Lacking { workload, missing } if scene.workload(workload).is_none() => {
+            let values = [("name", (*workload.name).into()), ("count", (*missing).into())];
+            let fact = context.locale.with("status-system-unready", &values);
+            match is_unwell(group) {
+                true => explained(Severity::Failure, fact),
+                false => Words { severity: Severity::Progress, fact, detail: None },
+            }
+        }
         Problem::Denied { workload, .. } | Problem::Lacking { workload, .. } => {
             let missing = scene.workload(workload).map_or(0, |workload| workload.missing);
             let fact = context.locale.with(
