@@ -1,14 +1,17 @@
 //! The Kubernetes timers that run for a Pod or a node, so that a face can count them down.
 
-use podlab_cluster::Cluster;
+use podlab_cluster::view::ComponentState;
+use podlab_cluster::{Cluster, ComponentName};
 use podlab_controllers::node_lifecycle::health::MONITOR_GRACE;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::SignalSender;
 use podlab_model::coordination::Lease;
-use podlab_model::core::Node;
+use podlab_model::core::{Container, Node};
 use podlab_model::node::NodeExt;
 use podlab_model::time::sim_time;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
+use crate::is_small;
 use crate::recorder::toleration_of;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,14 +51,7 @@ pub fn of_pod(cluster: &Cluster, key: &ObjectKey) -> Option<Timer> {
 
     if let Some(deadline) = &pod.metadata.common().deletion_timestamp {
         // A kubelet that is unreachable never learns of the deletion.
-        // After a preStop hook that takes up the whole grace period, it waits two more seconds.
-        let has_hook = pod
-            .spec
-            .containers
-            .iter()
-            .any(|it| it.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some()));
-        let timer =
-            Timer { kind: TimerKind::Sigkill, ends_at: sim_time(deadline.0), is_exact: !has_hook };
+        let timer = sigkill(cluster, pod, sim_time(deadline.0));
         return Some(timer).filter(|_| has_kubelet(cluster, pod.node_name()));
     }
 
@@ -85,8 +81,36 @@ pub fn of_node(cluster: &Cluster, name: &str) -> Option<Timer> {
     })
 }
 
+/// The grace period runs from the stop signal. That comes before the deletion if a probe has failed, and
+/// after it if the kubelet has learned of it late.
+fn sigkill(cluster: &Cluster, pod: &Pod, deadline: SimTime) -> Timer {
+    let seconds = pod.metadata.common().deletion_grace_period_seconds.unwrap_or_default();
+    let machine = cluster.node(pod.node_name()).map(|node| &node.machine);
+    let sandboxes =
+        machine.into_iter().flat_map(|machine| machine.sandboxes_of(pod.metadata.uid()));
+    let running =
+        sandboxes.flat_map(|sandbox| sandbox.containers.values()).filter(|it| it.exit.is_none());
+    let signal =
+        running.flat_map(|it| &it.signal_records).find(|it| it.sender == SignalSender::Runtime);
+
+    // A preStop hook uses up part of the grace period, and may extend it by two seconds.
+    let has_hook =
+        |it: &Container| it.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some());
+    let signal = signal.filter(|_| !pod.spec.containers.iter().any(has_hook));
+    let ends_at =
+        signal.map_or(deadline, |it| it.at + SimDuration::from_secs(seconds.unsigned_abs()));
+    let is_as_planned =
+        ends_at.since(deadline) + deadline.since(ends_at) <= SimDuration::from_secs(1);
+    Timer { kind: TimerKind::Sigkill, ends_at, is_exact: signal.is_some() && is_as_planned }
+}
+
 fn has_kubelet(cluster: &Cluster, node: &str) -> bool {
-    cluster.is_on(node) && !cluster.is_partitioned(node)
+    let is_stopped = |it: &ComponentState| {
+        it.component == ComponentName::Kubelet && *it.node == *node && !it.is_up
+    };
+    // The list of components is too long to make for each node of a large cluster.
+    let is_stopped = || is_small(cluster) && cluster.components().iter().any(is_stopped);
+    cluster.is_on(node) && !cluster.is_partitioned(node) && !is_stopped()
 }
 
 /// Without a quorum no controller can write, so the timers of nodes lead to nothing.
