@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_import::export::{Withheld, manifests};
-use podlab_model::yaml;
+use podlab_model::{Kind, yaml};
 use podlab_scenario::Scenario;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Plan, Purpose};
@@ -137,7 +137,10 @@ fn named_failure(step: &Step, scenario: &Scenario, before: &Cluster) -> Option<(
     let failure = failure::find(scenario, name).ok()?;
     let plan = Plan::repeating(failure, before, site.as_deref(), repeat.as_ref()).ok()?;
 
-    let target = plan.target_for_file(before);
+    // The Pods of a workload may run on other nodes when the session is repeated.
+    let machine =
+        plan.target.as_ref().filter(|key| key.kind == Kind::Node).map(ToString::to_string);
+    let target = machine.or_else(|| plan.target_for_file(before));
     let again = Plan::new(failure, before, target.as_deref()).ok()?;
     if again.causes() != plan.causes() {
         return None;

@@ -323,8 +323,13 @@ impl HistoryRow<'_> {
 
 /// The failure that a step repairs.
 fn repaired_plan<'a>(scene: &Scene<'a>, step: &Step) -> Option<&'a Plan> {
-    let mut actions = scene.active.view.lab.live.actions();
-    actions.rfind(|item| step.is_repair() && item.repaired_at() == Some(step.at))?.plan()
+    let live = &scene.active.view.lab.live;
+    let mut earlier =
+        live.actions().filter(|item| live.time_of(item) <= step.at).filter_map(Item::plan);
+    earlier.rfind(|plan| match step.purpose() {
+        Some(Purpose::UndoAll { failure }) => plan.failure.name == *failure,
+        purpose => purpose == Some(&Purpose::to_undo(plan)),
+    })
 }
 
 fn title_of(scene: &Scene<'_>, plan: &Plan) -> String {

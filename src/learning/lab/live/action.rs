@@ -229,7 +229,7 @@ impl Action {
         } else if !is_in_effect && act.done_at.is_none() {
             self.repair = Repair::Needless;
         } else if !is_in_effect
-            && (self.broken().is_some() || self.plan.is_none() && !self.footprint.is_empty())
+            && (self.broken().is_some() || self.plan.is_none() && self.footprint.has_marks())
         {
             self.repair = Repair::Done;
             act.repairs.push(cluster.now());

@@ -115,6 +115,11 @@ impl Footprint {
         !self.has_changes
     }
 
+    /// Whether it has left anything that could be taken back.
+    pub(super) fn has_marks(&self) -> bool {
+        !self.marks.is_empty()
+    }
+
     pub(super) fn add_full_claim(&mut self, claim: ObjectKey, user: ObjectKey) {
         self.marks.push(Mark::FullClaim { claim, user });
     }

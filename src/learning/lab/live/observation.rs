@@ -214,7 +214,10 @@ impl Observer {
         let mut action =
             Action::begin(step, plan.clone(), replay, repaired.last().copied(), &mut stage);
         if let Some(plan) = plan {
-            let before = match &self.before_input {
+            // A typed `fault NAME` may follow another command before the next observation.
+            let is_current =
+                |before: &&Arc<Before>| before.player.cluster().now() + INSTANT >= action.at();
+            let before = match self.before_input.as_ref().filter(is_current) {
                 Some(before) => before.player.cluster().clone(),
                 None => {
                     Past::at(view.session, action.at().saturating_sub(INSTANT)).cluster().clone()
