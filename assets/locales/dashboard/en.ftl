@@ -206,6 +206,7 @@ dashboard-stopped-last-message = Nothing served its requests until a new Pod was
 
 ## The chart
 
+dashboard-lane-failed = { $count } failed
 dashboard-lane-no-clients = no client traffic
 dashboard-chart = Chart
 dashboard-lane-grace = grace period

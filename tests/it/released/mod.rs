@@ -356,7 +356,7 @@ fn the_lab_goes_on_and_offers_to_repair_only_the_failure_that_is_left() {
     let mut terminal = Terminal::start(data.path(), "play lab");
     terminal.sees("You are back at 1:33").sees("roll back").types("0");
 
-    terminal.sees("kubectl rollout undo").sees("Repaired").types("0");
+    terminal.sees("kubectl rollout undo").sees("Everything is healthy").types("0");
     terminal.sees("There is nothing to repair");
 }
 

@@ -96,9 +96,14 @@ fn skipping_stops_at_the_failure_and_its_count_stays_in_sight() {
     assert_eq!((begun(learner.session()), learner.session().lesson().current()), (1, 0));
     assert!(learner.session().elapsed() < SimDuration::from_secs(65));
 
+    let names_cause = (0..30).any(|_| {
+        learner.pass(1);
+        learner.panes().task.contains("deployment/db")
+    });
+    assert!(names_cause, "{}", learner.screen());
+
     learner.skip_ahead();
     let lost = learner.session().cluster().loads()[0].since(learner.session().arrived_at()).lost();
-    assert!(learner.panes().task.contains("liveness probe"), "{}", learner.screen());
     assert!(lost > 0 && learner.session().lesson().is_behind());
     assert!(learner.panes().task.contains(&format!("{lost} ")), "{lost}\n{}", learner.screen());
 }

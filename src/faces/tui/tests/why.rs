@@ -168,6 +168,7 @@ fn why_knows_of_a_hook_that_has_failed() {
     let mut learner =
         after("sandbox", &[create, &patch, "sleep 60", "kubectl rollout restart deploy/site"]);
     learner.wait(SimDuration::from_secs(30));
+    super::lab::finish_work(&mut learner);
 
     learner.run("why deploy/site");
     assert_has(&learner.screen(), "did not shut down as its manifest");

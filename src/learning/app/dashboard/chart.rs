@@ -99,6 +99,8 @@ pub(super) fn draw(
         lanes: &lanes,
         rows,
         now: scene.now(),
+        // The dashboard has its total elsewhere.
+        has_totals: !scene.active.session.lesson().is_sandbox(),
     };
     TimeChart::live(scene.context.locale, recording, &frame)
 }

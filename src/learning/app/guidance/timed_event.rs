@@ -9,6 +9,7 @@ use podlab_session::Session;
 use super::secrets;
 use crate::context::Context;
 use crate::dashboard::fixes;
+use crate::dashboard::history::History;
 use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
 use crate::symbols::Meaning;
@@ -64,6 +65,19 @@ pub fn headline(scene: &Scene<'_>, status: &Status) -> Remark {
         None if is_ahead => {
             Remark { text: scene.context.text("lesson-event-starts"), meaning: Meaning::Busy }
         }
+        None if status.is_healthy() => with_result(scene, status.headline(scene)),
         None => status.headline(scene),
     }
+}
+
+/// Adds the result of the latest action, which would otherwise vanish when the cluster recovers.
+fn with_result(scene: &Scene<'_>, healthy: Remark) -> Remark {
+    let sentences = History::of(scene).featured().map_or_else(Vec::new, |row| row.result(scene));
+    if sentences.is_empty() {
+        return healthy;
+    }
+
+    let result = Vec::from_iter(sentences.iter().map(|sentence| sentence.text.replace('`', "")));
+    let values = [("summary", &*healthy.text), ("detail", &result.join(" "))];
+    Remark { text: scene.context.sentence("status-with-detail", &values), ..healthy }
 }

@@ -3,7 +3,6 @@
 use podlab_app::action::Action;
 use podlab_app::dashboard::scene::node_key;
 use podlab_app::dashboard::{Command, actions};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::Progress;
 

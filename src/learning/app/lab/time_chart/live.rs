@@ -7,6 +7,7 @@ use podlab_lab::recording::{Client, Fact, LaneId, Period, Recording, Subject};
 use super::rows::Draft;
 use super::scale::Scale;
 use super::{Frame, Label, Look, Piece, Row, TimeChart, text};
+use crate::lab::words;
 use crate::locale::{Locale, LocaleExt};
 use crate::text::width;
 
@@ -26,6 +27,8 @@ pub struct LiveFrame<'a> {
     /// How many rows there is room for.
     pub rows: usize,
     pub now: SimTime,
+    /// Whether each row of requests ends with how many have failed since recording began.
+    pub has_totals: bool,
 }
 
 pub struct LiveLane {
@@ -47,7 +50,8 @@ impl TimeChart {
             from: period.from,
             to: live.now + podlab_engine::SimDuration::from_micros(1),
         });
-        let painter = Painter { locale, recording, scale: &scale, past };
+        let painter =
+            Painter { locale, recording, scale: &scale, past, has_totals: live.has_totals };
 
         let requests = painter.requests(live.rows.saturating_sub(live.lanes.len().min(1)).max(1));
         let lanes = live.lanes.iter().take(live.rows.saturating_sub(requests.len()));
@@ -76,6 +80,7 @@ struct Painter<'a> {
     scale: &'a Scale,
     /// The part of the chart that has happened.
     past: Period,
+    has_totals: bool,
 }
 
 impl Painter<'_> {
@@ -141,8 +146,9 @@ impl Painter<'_> {
         }
 
         let each = Vec::from_iter(clients.iter().map(|client| self.cells_of(client)));
-        let row = |name, cells: &[Piece]| Row {
+        let row = |name, cells: &[Piece], clients: &[Client]| Row {
             pieces: joined(cells, self.present()),
+            note: self.total(clients),
             ..Row::named(name)
         };
         let has_failed = |cells: &Vec<Piece>| cells.iter().any(|cell| cell.look > Look::Served);
@@ -155,7 +161,7 @@ impl Painter<'_> {
         });
         if !fare_alike && clients.len() <= rows_max {
             let own = |(client, cells): (&Client, &Vec<Piece>)| {
-                row(format!("{name} {}", client.address), cells)
+                row(format!("{name} {}", client.address), cells, std::slice::from_ref(client))
             };
             return clients.iter().zip(&each).map(own).collect();
         }
@@ -174,7 +180,16 @@ impl Painter<'_> {
                 worst.clone()
             }
         });
-        vec![row(name.clone(), &Vec::from_iter(merged))]
+        vec![row(name.clone(), &Vec::from_iter(merged), clients)]
+    }
+
+    fn total(&self, clients: &[Client]) -> String {
+        let whole = Period { from: self.recording.from, to: self.past.to };
+        let lost: u64 = clients.iter().map(|client| client.requests_in(whole).lost).sum();
+        if !self.has_totals || lost == 0 {
+            return String::new();
+        }
+        self.locale.sentence("dashboard-lane-failed", &[("count", &words::count(lost))])
     }
 
     fn cells_of(&self, client: &Client) -> Vec<Piece> {
