@@ -177,8 +177,15 @@ fn of_problem(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
         return Some(repair);
     }
 
-    let key =
-        row.causes.first().filter(|_| scene.is_writable() && live.broken().next().is_none())?;
+    let is_served = scene
+        .picture
+        .control_plane
+        .as_ref()
+        .is_none_or(|plane| plane.works(ComponentName::KubeApiserver));
+    let key = row
+        .causes
+        .first()
+        .filter(|_| is_served && scene.is_writable() && live.broken().next().is_none())?;
     if scene.lane(key).is_some_and(|lane| lane.state == NodeState::Cordoned) {
         return Some(labelled(
             scene,

@@ -100,11 +100,12 @@ impl Action {
         self.plan.as_ref().filter(|_| matches!(self.repair, Repair::Due | Repair::Refused))
     }
 
-    pub(super) fn can_repair(&self, recording: &Recording) -> bool {
+    pub(super) fn can_repair(&self, recording: &Recording, is_api_served: bool) -> bool {
         let is_read_only = recording
             .find(&Subject::Api)
             .is_some_and(|lane| recording[lane].last().state.is_unwell());
-        self.broken().is_some() && self.footprint.is_reachable(recording, is_read_only)
+        self.broken().is_some()
+            && self.footprint.is_reachable(recording, is_read_only || !is_api_served)
     }
 
     pub(super) fn was_repair_refused(&self) -> bool {

@@ -43,6 +43,8 @@ pub(super) struct Observer {
     copy: Option<Arc<Player>>,
     /// The state before the latest input that may have started an action.
     before_input: Option<Arc<Before>>,
+    /// Whether the load balancer calls an API server. It waits for the health check of one that has started.
+    is_api_served: bool,
     pub(super) is_unreviewed: bool,
     reviewed_at: SimTime,
 }
@@ -87,6 +89,7 @@ impl Observer {
             changes: Changes::from_now(cluster),
             copy: is_small(cluster).then(|| Arc::new(Player::continuing(lesson, cluster))),
             before_input: None,
+            is_api_served: true,
             is_unreviewed: false,
             reviewed_at: cluster.now(),
         }
@@ -140,7 +143,9 @@ impl Observer {
 
     pub(super) fn repairable(&self) -> Vec<&Arc<Plan>> {
         let recording = self.programme.recording();
-        let mut actions = Vec::from_iter(self.actions.iter().filter(|it| it.can_repair(recording)));
+        let mut actions = Vec::from_iter(
+            self.actions.iter().filter(|it| it.can_repair(recording, self.is_api_served)),
+        );
         actions.stable_sort_by_key(|action| !action.was_repair_refused());
         actions.into_iter().filter_map(Action::broken).collect()
     }
@@ -167,6 +172,8 @@ impl Observer {
         self.programme.record(&played, &mut Vec::from_iter(open.map(|action| &mut action.item)));
         self.follow_actions(cluster);
         self.end_timeline_if_due(cluster);
+        self.is_api_served =
+            (0..cluster.control_plane_nodes().len()).any(|index| cluster.is_in_rotation(index));
 
         self.entries_seen = view.entries.len();
         self.last_entry = view.entries.last().cloned();
