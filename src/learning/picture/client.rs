@@ -33,6 +33,9 @@ pub struct Client {
     pub losing_since: Option<SimTime>,
     /// What stops its requests before they reach a Pod.
     pub obstacle: Option<Obstacle>,
+    /// The figures in `traffic` are rounded up, so their ratio is not exact.
+    #[serde(skip)]
+    pub(crate) flow: Flow,
 }
 
 /// Requests a second, over the last two.
@@ -62,7 +65,7 @@ impl Client {
     /// Its share of failed requests, applied to the rate that it was given. Measured rates flicker around that.
     #[must_use]
     pub fn lost_per_second(&self) -> u64 {
-        (self.traffic.lost * u64::from(self.rate)).div_ceil(self.traffic.total().max(1))
+        self.flow.lost_of(self.rate.into())
     }
 }
 
@@ -181,6 +184,7 @@ fn client(source: &Source<'_>, index: usize) -> Client {
         traffic,
         losing_since: losing.last().map(|(second, _)| SimTime::from_secs(second)),
         obstacle: source.obstacles[index].clone(),
+        flow: source.flows.by_load[index],
     }
 }
 

@@ -25,6 +25,11 @@ impl Flow {
         self.lost.div_ceil(EndedRequest::KEPT_FOR.as_secs())
     }
 
+    /// How many of so many requests would fail, rounded up.
+    pub(crate) fn lost_of(self, sent: u64) -> u64 {
+        (self.lost * sent).div_ceil((self.lost + self.answered).max(1))
+    }
+
     fn count(&mut self, request: &EndedRequest) {
         if request.outcome == Outcome::Ok {
             self.answered += u64::from(request.count);
