@@ -156,7 +156,7 @@ dashboard-repair-disk-full = free the disk
 dashboard-repair-quota-full = scale back to { $replicas }
 dashboard-repair-quota-blocks-rollout = restore the quota
 dashboard-nothing-to-repair = There is nothing to repair: Kubernetes recovers from this on its own, or nothing is broken.
-dashboard-no-repair = podlab has no repair for this. Press enter to see why it fails, or ctrl-z to undo your last action.
+dashboard-no-repair = podlab has no repair to offer now. Press enter to see why the selection fails, or ctrl-z to undo your last action.
 
 ## Facts about the selection. They have 28 columns.
 
@@ -273,6 +273,6 @@ dashboard-plain-absent = absent
 
 ## The web app. These wordings name no key, so the plain mode uses some of them too.
 
-dashboard-no-repair-on-page = podlab has no repair for this. Ask why it fails, or undo your last action.
+dashboard-no-repair-on-page = podlab has no repair to offer now. Ask why it fails, or undo your last action.
 dashboard-no-fix-helps-on-page = None of the tested fixes helps.
 dashboard-needs-power-on-page = { $name } is powered off. Power it on first.

@@ -142,7 +142,7 @@ dashboard-repair-disk-full = 释放磁盘空间
 dashboard-repair-quota-full = 缩回 { $replicas } 个副本
 dashboard-repair-quota-blocks-rollout = 还原配额
 dashboard-nothing-to-repair = 没有需要修复的东西：Kubernetes 会自行恢复，或是目前没有故障。
-dashboard-no-repair = podlab 无法修复这个问题。按 enter 查看原因，或按 ctrl-z 撤销上一个操作。
+dashboard-no-repair = podlab 目前没有可用的修复。按 enter 查看原因，或按 ctrl-z 撤销上一个操作。
 
 dashboard-fact-on-node = { $status }，位于 { $node }
 dashboard-fact-grace = { $hook ->
@@ -253,6 +253,6 @@ dashboard-plain-absent = 不存在
 
 ## The web app. These wordings name no key, so the plain mode uses some of them too.
 
-dashboard-no-repair-on-page = podlab 无法修复这个问题。你可以查看原因，或撤销上一个操作。
+dashboard-no-repair-on-page = podlab 目前没有可用的修复。你可以查看原因，或撤销上一个操作。
 dashboard-no-fix-helps-on-page = 测试过的解决办法都没有帮助。
 dashboard-needs-power-on-page = { $name } 已断电。请先开启电源。

@@ -142,7 +142,7 @@ dashboard-repair-disk-full = 釋放磁碟空間
 dashboard-repair-quota-full = 縮回 { $replicas } 個副本
 dashboard-repair-quota-blocks-rollout = 還原配額
 dashboard-nothing-to-repair = 沒有需要修復的東西：Kubernetes 會自行恢復，或是目前沒有故障。
-dashboard-no-repair = podlab 無法修復這個問題。按 enter 查看原因，或按 ctrl-z 復原上一個操作。
+dashboard-no-repair = podlab 目前沒有可用的修復。按 enter 查看原因，或按 ctrl-z 復原上一個操作。
 
 dashboard-fact-on-node = { $status }，位於 { $node }
 dashboard-fact-grace = { $hook ->
@@ -253,6 +253,6 @@ dashboard-plain-absent = 不存在
 
 ## The web app. These wordings name no key, so the plain mode uses some of them too.
 
-dashboard-no-repair-on-page = podlab 無法修復這個問題。你可以查看原因，或復原上一個操作。
+dashboard-no-repair-on-page = podlab 目前沒有可用的修復。你可以查看原因，或復原上一個操作。
 dashboard-no-fix-helps-on-page = 測試過的解法都沒有幫助。
 dashboard-needs-power-on-page = { $name } 已斷電。請先開啟電源。

@@ -163,7 +163,11 @@ fn unsaved(ui: &Ui) -> Option<Unsaved> {
 
 fn steps(ui: &Ui, active: &ActiveSession) -> Option<Steps> {
     let steps = || active.view().lab.live.actions().filter_map(|item| item.step());
-    Some(Steps { session: ui.sessions_opened, count: steps().count(), last_at: steps().last()?.at })
+    Some(Steps {
+        session: ui.sessions_opened,
+        count: steps().count(),
+        last_at: steps().next_back()?.at,
+    })
 }
 
 fn describe(ui: &Ui, unsaved: &Unsaved) -> String {

@@ -82,16 +82,20 @@ pub fn of(scene: &Scene<'_>) -> Option<Repair> {
     rows.into_iter().find_map(|row| of_problem(scene, row))
 }
 
-/// The repair that a row of the status shows.
+/// The repair that a row of the status shows: that of the one failure which has changed its root cause.
 #[must_use]
 pub fn of_row(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
     let plans = repairable(scene);
-    let plan = plans
-        .iter()
-        .rfind(|plan| is_about(plan, &row.causes))
-        .filter(|_| row.severity != Severity::Progress);
-    plan.map(|plan| of_failure(scene, plan))
-        .or_else(|| of_problem(scene, row).filter(|_| plans.is_empty()))
+    if plans.is_empty() {
+        return of_problem(scene, row);
+    }
+
+    // With several candidates, podlab cannot tell which of them would help.
+    let live = &scene.active.view.lab.live;
+    let mut own =
+        plans.iter().filter(|plan| row.roots.iter().any(|key| live.has_changed(plan, key)));
+    let plan = own.next().filter(|_| own.next().is_none() && row.severity != Severity::Progress)?;
+    Some(of_failure(scene, plan))
 }
 
 /// Why `0` does nothing.

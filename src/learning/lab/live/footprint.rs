@@ -187,6 +187,22 @@ impl Footprint {
         self.marks.retain(|mark| !is_ended(mark));
     }
 
+    /// Whether it has changed this object or this machine.
+    pub(super) fn includes(&self, key: &ObjectKey) -> bool {
+        let is_machine = |name: &str| key.kind == Kind::Node && *key.name == *name;
+        self.marks.iter().any(|mark| match mark {
+            Mark::Field { object, .. }
+            | Mark::Created(object)
+            | Mark::Deleted(object)
+            | Mark::FullClaim { claim: object, .. } => object == key,
+            Mark::Disconnected(machine) => is_machine(machine),
+            Mark::Fault(Fault::StopComponent { node, .. }) => {
+                node.as_deref().map_or(key.kind == Kind::Node, is_machine)
+            }
+            Mark::Fault(fault) => fault.machines().iter().any(|name| is_machine(name)),
+        })
+    }
+
     /// Whether both have set the same field.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         let mut own = self.marks.iter().filter_map(Mark::field);
@@ -240,7 +256,9 @@ impl Mark {
             Self::Created(key) => {
                 cluster.object(key).is_some_and(|object| !object.meta().is_terminating())
             }
-            Self::Deleted(key) => cluster.object(key).is_none(),
+            Self::Deleted(key) => {
+                cluster.object(key).is_none_or(|object| object.meta().is_terminating())
+            }
             Self::Disconnected(machine) => cluster.is_partitioned(machine),
             Self::Fault(fault) => is_in_effect(fault, cluster),
             Self::FullClaim { claim, .. } => state_of(recording, Subject::Claim(claim.clone()))

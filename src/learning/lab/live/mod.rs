@@ -23,7 +23,7 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::journal::Entry;
 use podlab_engine::{SimDuration, SimTime, Sort};
-use podlab_model::Kind;
+use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Plan, Purpose, Repeat, Script};
 use podlab_scenario::lesson::explored_at;
 use podlab_session::Session;
@@ -143,6 +143,16 @@ impl LiveRun {
     #[must_use]
     pub fn repairable(&self) -> Vec<&Arc<Plan>> {
         self.observer.as_ref().map_or_else(Vec::new, Observer::repairable)
+    }
+
+    /// Whether this failure has changed the object or the machine.
+    #[must_use]
+    pub fn has_changed(&self, plan: &Arc<Plan>, key: &ObjectKey) -> bool {
+        let mut all = self.observer.iter().flat_map(|observer| &observer.actions);
+        all.any(|action| {
+            action.broken().is_some_and(|own| Arc::ptr_eq(own, plan))
+                && action.footprint.includes(key)
+        })
     }
 
     /// The script that repairs one failure, and keeps all that was changed since.

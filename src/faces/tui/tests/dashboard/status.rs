@@ -1,8 +1,10 @@
 //! The status stays true after a second action, and keeps the secrets of a lesson.
 
 use podlab_app::dashboard::fixes::Offer;
-use podlab_app::dashboard::history::Impact;
-use podlab_app::dashboard::status::FailureRate;
+use podlab_app::dashboard::history::{History, Impact};
+use podlab_app::dashboard::repair;
+use podlab_app::dashboard::status::{FailureRate, Status};
+use podlab_lab::Standing;
 use podlab_model::Kind;
 use podlab_scenario::incident::{self, IncidentName, Topic};
 use podlab_scenario::load;
@@ -54,6 +56,49 @@ fn a_blocked_database_is_named_with_its_share_of_the_requests() {
     user.assert_told(&["db", "/order"]);
     let screen = user.screen();
     assert!(screen.contains("1 of 11") && screen.contains("/order"), "{screen}");
+}
+
+#[test]
+fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
+    let mut user = open(&LAB, SMALL);
+    for line in
+        ["kubectl scale deploy web --replicas=8", "kubectl set image deploy/worker worker=nope:1"]
+    {
+        user.run(line);
+        user.pass(6);
+    }
+
+    let status = user.status();
+    let names = Vec::from_iter(status.rows.iter().map(|row| &*row.causes[0].name));
+    assert!(names.contains(&"web") && names.contains(&"worker"), "{}", user.told());
+}
+
+#[test]
+fn a_pvc_that_is_still_terminating_is_not_repaired() {
+    let mut user = with_broken_service();
+    user.run("kubectl delete pvc data-db-0 --wait=false");
+    user.pass(10);
+
+    let standing = user.scene(|scene| History::of(scene).rows[1].standing);
+    assert_ne!(standing, Standing::Repaired, "{}", user.screen());
+}
+
+#[test]
+fn a_problem_shows_only_the_repair_of_its_own_cause() {
+    let mut user = open(&LAB, LARGE);
+    for failure in ["secret-missing", "policy-blocks"] {
+        crate::app::dashboard::inject(&mut user.app, failure);
+        user.pass(15);
+    }
+
+    user.scene(|scene| {
+        let status = Status::of(scene);
+        let row_of = |name: &str| {
+            status.rows.iter().find(|row| row.causes.iter().any(|key| *key.name == *name))
+        };
+        let repair_of = |name| repair::of_row(scene, row_of(name).unwrap()).unwrap();
+        assert!(!repair_of("lab-password").is_same(&repair_of("lab-deny")));
+    });
 }
 
 #[test]

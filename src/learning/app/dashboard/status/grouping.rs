@@ -353,6 +353,8 @@ fn is_about(scene: &Scene<'_>, problem: &Problem, link: &Subject) -> bool {
         ) => masters::concerns(problem, *component),
         // A cordoned node can still lose packets, and a Pod that has restarted can still answer.
         (Problem::Restricted { .. }, Subject::Machine(_)) | (Problem::Unstable { .. }, _) => false,
+        // A full quota shares the row of one workload, which is not the cause of another's problem.
+        (Problem::QuotaFull { .. }, _) => false,
         (_, Subject::Machine(name) | Subject::Component { node: Some(name), .. }) => {
             object == Some(node_key(name))
         }

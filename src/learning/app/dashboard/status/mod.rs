@@ -46,6 +46,8 @@ pub struct StatusRow {
     pub quotation: Option<Quotation>,
     /// Where the cause is. A click on the row selects the first.
     pub causes: Vec<ObjectKey>,
+    /// Those of the causes that somebody may have changed. It is empty while the cause is unknown.
+    pub(super) roots: Vec<ObjectKey>,
     /// What suffers from it.
     pub affected: Vec<ObjectKey>,
     /// The names of the clients whose requests fail or are slow because of it.

@@ -44,6 +44,12 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
     let mut causes = Vec::from_iter(
         [head].into_iter().chain(&group.peers).flat_map(|problem| objects(scene, problem)),
     );
+    let roots = match root_object(group) {
+        // A Pod fails because of its workload's template, and a quota because of a workload.
+        Some(root) if !matches!(root.kind, Kind::Pod | Kind::ResourceQuota) => vec![root],
+        _ if client_of(head).is_some() || matches!(head, Problem::Call { .. }) => Vec::new(),
+        root => causes.iter().cloned().chain(root).collect(),
+    };
     causes.extend(root_object(group).filter(|_| severity != Severity::Progress));
     let mut affected =
         Vec::from_iter(group.effects.iter().flat_map(|problem| objects(scene, problem)));
@@ -61,6 +67,7 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
         lanes: chart::lanes_of_problem(scene, head, &causes, &affected),
         clients: all.filter_map(client_of).cloned().collect(),
         causes,
+        roots,
         affected,
     }
 }
@@ -477,7 +484,7 @@ fn targets(scene: &Scene<'_>, clients: &[&Client]) -> Vec<String> {
         let target = match &*client.path {
             _ if is_whole => own.to_string(),
             path if has_twin => format!("{own}{path} ({})", client.name),
-            path if path != "/" && all().all(|other| host(other) == own) => path.to_owned(),
+            path if all().all(|other| host(other) == own) => path.to_owned(),
             path => format!("{own}{path}"),
         };
         if !targets.contains(&target) {

@@ -56,10 +56,7 @@ fn an_altered_status_is_rejected() {
         [Property::CountsMatch]
     );
     assert_eq!(judge(|claims| claims.quotations[0].text += "!"), [Property::QuotationsExist]);
-    assert_eq!(
-        judge(|claims| claims.countdowns[0].ends_at = claims.countdowns[0].ends_at + SHIFT),
-        [Property::CountdownsEnd]
-    );
+    assert_eq!(judge(|claims| claims.countdowns[0].ends_at += SHIFT), [Property::CountdownsEnd]);
     assert_eq!(
         judge(|claims| claims.countdowns[0].ends_at =
             claims.countdowns[0].ends_at.saturating_sub(SHIFT)),
