@@ -254,15 +254,17 @@ pub(super) fn of_finished_rows(before: &Claims, after: &Claims) -> Vec<Violation
 
 /// Runs a session that was saved when these rows had just finished.
 ///
-/// A millisecond can decide where a Pod runs, or whether it starts before a repair. A figure that
-/// differs is therefore compared with the range of a few runs that begin slightly later.
+/// A millisecond can decide where a Pod runs, and the seed decides whether a write to a slow etcd times
+/// out. A figure that differs is therefore compared with the range of a few runs that vary both.
 pub(super) fn of_saved_session(rows: &[Row], saved: &str, session: &Session) -> Vec<Violation> {
     let mut open = Vec::from_iter(rows.iter().filter_map(|row| Some((row, row.lost?, Vec::new()))));
-    for delay in [0, 330, 1_170, 2_710].map(SimDuration::from_millis) {
+    for (seed, delay) in
+        (session.seed()..).zip([0, 330, 1_170, 2_710].map(SimDuration::from_millis))
+    {
         if open.is_empty() {
             break;
         }
-        let programme = repeat(rows, saved, session, delay);
+        let programme = repeat(rows, saved, session, seed, delay);
         for (row, _, counts) in &mut open {
             let item =
                 programme.items.iter().find(|item| is_same_time(row.at + delay, item.cue.at));
@@ -285,7 +287,13 @@ fn is_same_time(one: SimDuration, other: SimDuration) -> bool {
     one.as_millis() == other.as_millis()
 }
 
-fn repeat(rows: &[Row], saved: &str, session: &Session, delay: SimDuration) -> Programme {
+fn repeat(
+    rows: &[Row],
+    saved: &str,
+    session: &Session,
+    seed: u64,
+    delay: SimDuration,
+) -> Programme {
     let mut documents =
         Vec::from_iter(yaml::read("saved.yaml", saved).unwrap().into_iter().map(|it| it.value));
     let spec = &mut documents[0]["spec"];
@@ -303,5 +311,5 @@ fn repeat(rows: &[Row], saved: &str, session: &Session, delay: SimDuration) -> P
 
     let cut = Vec::from_iter(documents.iter().map(yaml::write)).join("---\n");
     let scenario = load("saved.yaml", &cut).unwrap_or_else(|error| panic!("{error}\n{cut}"));
-    Programme::finished(Run::open(scenario.into(), session.seed()).unwrap())
+    Programme::finished(Run::open(scenario.into(), seed).unwrap())
 }
