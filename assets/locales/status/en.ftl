@@ -56,6 +56,7 @@ status-pending = { $count ->
     [one] { $name } is Pending
     *[other] { $name } are Pending
     }
+status-unschedulable = { $name } cannot be scheduled
 status-starting = { $count ->
     [one] { $name } is starting
     *[other] { $name } are starting

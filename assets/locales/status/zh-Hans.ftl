@@ -39,6 +39,7 @@ status-pods-pending = { $count } 个 Pod 处于 Pending
 
 status-pods = { $count } 个 { $name } Pod
 status-pending = { $name } 处于 Pending
+status-unschedulable = { $name } 无法调度
 status-starting = { $name } 正在启动
 status-terminating = { $name } 正在终止
 status-unready = { $name } 未就绪

@@ -39,6 +39,7 @@ status-pods-pending = { $count } 個 Pod 處於 Pending
 
 status-pods = { $count } 個 { $name } Pod
 status-pending = { $name } 處於 Pending
+status-unschedulable = { $name } 無法排程
 status-starting = { $name } 正在啟動
 status-terminating = { $name } 正在終止
 status-unready = { $name } 未就緒

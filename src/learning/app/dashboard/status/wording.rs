@@ -293,6 +293,10 @@ fn of_pod(scene: &Scene<'_>, group: &Group, workload: &Workload, pod: &PodCard) 
         {
             progress(say("status-pending", String::new()))
         }
+        // The cause says that it is Pending.
+        (Problem::Unscheduled { has_reasons: true, .. }, _) if is_unwell(group) => {
+            failure(say("status-unschedulable", String::new()))
+        }
         (Problem::Unscheduled { .. }, _) => failure(say("status-pending", String::new())),
         (Problem::Failing { .. }, Some(Hindrance::OutOfMemory(_))) => {
             failure(say("status-out-of-memory", String::new()))
