@@ -175,7 +175,7 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
   await sees(teacher, "Finished: 0 of 1");
   await teacher.locator("#story input").fill("node loses");
   await press(teacher, "Enter");
-  await sees(teacher, "kubectl still counts it and its Pods as ready");
+  await sees(teacher, "Kubernetes still counts it and its Pods as ready");
   const lastLine = await teacher.locator(".card.as-pod[data-key*=web]").getByText("state unknown").boundingBox();
   const outcome = await teacher.locator(".outcome").boundingBox();
   assert.ok(lastLine.y < outcome.y, "the room sees the name and status of the Pod that the failure hit");
@@ -223,7 +223,7 @@ test("a demonstration has a wide shell, names a seat's own Pod, and outlasts a r
   await click(teacher.getByRole("dialog"), "The lab");
   await teacher.locator("#story input").fill("node loses");
   await press(teacher, "Enter");
-  await sees(teacher, "kubectl still counts it and its Pods as ready");
+  await sees(teacher, "Kubernetes still counts it and its Pods as ready");
   const shown = await createPod(teacher, "nginx");
   assert.notEqual(shown, own);
   // Nothing covers the word NODE, and it is not scrolled away.

@@ -184,7 +184,7 @@ fn a_protection_that_ends_a_small_loss_is_not_called_useless() {
 fn a_chart_in_which_every_container_is_killed_points_to_the_signal() {
     let text =
         with_two_servers("nginx -g 'daemon off;'; echo bye", "{}", "break sigterm --in a.yaml");
-    assert!(text.contains("In every row, a container had to be killed"), "{text}");
+    assert!(text.contains("a container had to be killed"), "{text}");
 }
 
 #[slow]

@@ -79,9 +79,15 @@ fn figure(locale: &Locale, cost: Cost, row: &RunRow) -> String {
 
 /// `readinessProbe, db replicas: 2`. The workload that the failure hits is not named.
 pub(crate) fn differences(locale: &Locale, all: &[Difference], plan: &Plan) -> String {
-    let of = |object: &ObjectKey, text: &str| match plan.site.focus() {
-        Some(focus) if focus == *object => text.to_owned(),
-        _ => format!("{object} {text}"),
+    // After the field of another object, one without a name would seem to belong to that.
+    let is_about_focus = all.iter().all(|difference| match difference {
+        Difference::Set { object, .. } | Difference::Unset { object, .. } => {
+            plan.site.focus().as_ref() == Some(object)
+        }
+        _ => true,
+    });
+    let of = |object: &ObjectKey, text: &str| {
+        if is_about_focus { text.to_owned() } else { format!("{object} {text}") }
     };
     let without = |what: &str| locale.sentence("lab-without", &[("what", what)]);
 

@@ -70,7 +70,19 @@ fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
 
     let status = user.status();
     let names = Vec::from_iter(status.rows.iter().map(|row| &*row.causes[0].name));
-    assert!(names.contains(&"web") && names.contains(&"worker"), "{}", user.told());
+    assert_eq!(names, ["web", "worker"], "{}", user.told());
+}
+
+#[test]
+fn one_of_several_nodes_that_refuse_a_pod_is_not_its_cause() {
+    let mut user = open(&LAB, SMALL);
+    user.run("kubectl taint node node-1 node-2 x=y:NoSchedule");
+    user.run("kubectl cordon node-3");
+    user.run("kubectl delete pod -l app=web --wait=false");
+    user.pass(10);
+
+    let status = user.status();
+    assert_eq!(status.rows[0].causes[0].kind, Kind::Pod, "{}", user.told());
 }
 
 #[test]

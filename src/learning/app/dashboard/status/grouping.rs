@@ -266,6 +266,11 @@ fn obvious_tie(
         return find(&is_blocked).map(Tie::PeerOf);
     }
 
+    if let Problem::Lacking { workload, .. } = problem {
+        let is_denied = |other: &Problem| matches!(other, Problem::Denied { workload: own, .. } if own == workload);
+        return find(&is_denied).map(Tie::PeerOf);
+    }
+
     let pod = pod_of(problem)?;
     let node = scene.pod(pod)?.node.as_ref().map(|name| node_key(name));
     let is_its_node = |other: &Problem| match other {
@@ -300,13 +305,24 @@ fn tie_by_diagnosis(
     ties: &[Option<Tie>],
 ) -> Option<Tie> {
     let own = &members[index];
-    let others = || (0..members.len()).filter(|other| head_of(*other, ties).0 != index);
-
     let links = own
         .diagnosis
         .iter()
         .filter(|found| found.health != Health::Healthy)
         .flat_map(|found| &found.links);
+
+    // A Pod is Pending because no node takes it, so one restricted node is only a part of the cause.
+    let mut pending =
+        members.iter().filter(|member| matches!(member.problem, Problem::Unscheduled { .. }));
+    let passes_pending = pending
+        .any(|member| links.clone().any(|link| is_about(scene, &member.problem, &link.subject)));
+    let is_partial = |other: usize| {
+        passes_pending && matches!(members[other].problem, Problem::Restricted { .. })
+    };
+    let others = || {
+        (0..members.len()).filter(|other| head_of(*other, ties).0 != index && !is_partial(*other))
+    };
+
     for link in links.skip(1).collect::<Vec<_>>().into_iter().rev() {
         if let Some(cause) =
             others().find(|other| is_about(scene, &members[*other].problem, &link.subject))

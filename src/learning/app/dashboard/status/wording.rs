@@ -45,6 +45,7 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
         [head].into_iter().chain(&group.peers).flat_map(|problem| objects(scene, problem)),
     );
     let roots = match root_object(group) {
+        _ if words.severity == Severity::Progress => Vec::new(),
         // A Pod fails because of its workload's template, and a quota because of a workload.
         Some(root) if !matches!(root.kind, Kind::Pod | Kind::ResourceQuota) => vec![root],
         _ if client_of(head).is_some() || matches!(head, Problem::Call { .. }) => Vec::new(),
@@ -271,6 +272,10 @@ fn of_pod(scene: &Scene<'_>, group: &Group, workload: &Workload, pod: &PodCard) 
         .peers
         .iter()
         .filter(|peer| std::mem::discriminant(*peer) == std::mem::discriminant(head))
+        // The Pods of another revision may have another cause.
+        .filter(|peer| {
+            pod_of(peer).and_then(|id| scene.pod(id)).is_some_and(|other| other.set == pod.set)
+        })
         .count();
     let who = match alike {
         1 => scene.short_name(&pod.id),

@@ -2,7 +2,7 @@
 //! viewed instant.
 
 use podlab_engine::SimTime;
-use podlab_lab::recording::{Client, Fact, LaneId, Period, Recording, Subject};
+use podlab_lab::recording::{Client, Fact, LaneId, Period, Phase, Recording, Subject};
 
 use super::rows::Draft;
 use super::scale::Scale;
@@ -116,7 +116,10 @@ impl Painter<'_> {
 
         // A cut note would be a riddle, and one that repeats the lane's label is noise.
         let is_repeated = cells.iter().any(|cell| cell.label == row.note);
-        if is_repeated || width(&row.note) > NOTE_COLUMNS {
+        // A StatefulSet's new Pod continues the lane of the one that has exited.
+        let pod = self.recording[lane.id].state_before(self.past.to).pod();
+        let is_successor = pod.is_some_and(|pod| pod.phase == Phase::Ready && pod.restarts == 0);
+        if is_repeated || is_successor || width(&row.note) > NOTE_COLUMNS {
             row.note.clear();
         }
         Row { pieces: joined(&cells, self.present()), ..row }
