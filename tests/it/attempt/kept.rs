@@ -50,16 +50,16 @@ fn home_offers_to_go_on_and_starting_over_loses_nothing() {
 
 #[slow]
 #[test]
-fn a_lab_that_was_left_broken_still_has_the_headline_and_the_repair() {
+fn a_lab_that_was_left_broken_still_has_the_problem_and_the_repair() {
     let folder = tempfile::tempdir().unwrap();
     let mut app = started(folder.path());
     press(&mut app, "x 4 wait:15s");
     app.close_attempt();
 
     let mut app = started(folder.path());
-    assert_shows(&mut app, "x wait:500ms", "Pending for");
+    assert_shows(&mut app, "x wait:500ms", "The Pod is Pending");
     assert_shows(&mut app, "", "0 restore CPU request");
-    assert_shows(&mut app, "0 wait:15s", "Repaired");
+    assert_shows(&mut app, "0 wait:15s", "Everything is healthy");
 }
 
 #[test]
