@@ -37,7 +37,12 @@ pub fn is_shown(context: &Context<'_>) -> bool {
 /// Whether the status and the chart stand below the lesson.
 #[must_use]
 pub fn shows_status(context: &Context<'_>) -> bool {
-    let has_own_failure = context.active.is_some_and(|active| {
+    shows_own_failure(context) || is_shown(context)
+}
+
+/// Whether they do so for a failure that the learner has injected.
+pub(crate) fn shows_own_failure(context: &Context<'_>) -> bool {
+    context.active.is_some_and(|active| {
         let (lab, session) = (&active.view.lab, &active.session);
         let is_recent = |item: &podlab_lab::Item| {
             item.closed_at().is_none_or(|at| session.now() < at + LINGERING)
@@ -45,8 +50,7 @@ pub fn shows_status(context: &Context<'_>) -> bool {
         !session.lesson().is_sandbox()
             && lab.shown.is_none()
             && lab.live.last_failure().is_some_and(is_recent)
-    });
-    has_own_failure || is_shown(context)
+    })
 }
 
 /// The countdown until the failure starts, and then the worst problem.

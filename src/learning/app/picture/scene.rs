@@ -13,7 +13,7 @@ use podlab_session::{Cluster, RolloutStatus, Session};
 use super::echo;
 use super::look::{Look, Vocabulary};
 use crate::context::Context;
-use crate::guidance::{assessment, secrets};
+use crate::guidance::{assessment, secrets, timed_event};
 use crate::topology_item::TopologyItem;
 
 /// Among more Pods, those that the goal names are not looked for.
@@ -124,10 +124,14 @@ fn turn_to_task(context: &Context<'_>, session: &Session, options: &mut Options)
     }
 }
 
-/// Beside the account of a failure, the picture is about its target.
+/// Beside the status or the result of a failure, the picture is about its target.
 fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Options) {
     let lab = context.active.map(|active| &active.view.lab);
-    let lab = lab.filter(|lab| lab.shown.is_some() || session.lesson().is_sandbox());
+    let lab = lab.filter(|lab| {
+        lab.shown.is_some()
+            || timed_event::shows_own_failure(context)
+            || session.lesson().is_sandbox()
+    });
     let Some(plan) = lab.and_then(|lab| lab.plan()) else { return };
     if secrets::hides_results(session) {
         return;
