@@ -215,6 +215,8 @@ impl Action {
             self.item.account().is_some_and(|it| it.outcome.recovered_after.is_some());
         let is_in_effect = match self.footprint.presence(cluster, recording) {
             _ if is_overwritten => true,
+            // A command has no repair that would be offered too early.
+            _ if self.plan.is_none() && self.footprint.awaits_deletion(cluster) => true,
             Presence::Intact => true,
             // The user has set another value, which may or may not work.
             Presence::Altered => !has_recovered,

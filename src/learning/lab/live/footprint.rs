@@ -203,6 +203,14 @@ impl Footprint {
         })
     }
 
+    /// Whether an object that it has deleted is still Terminating. It cannot be created again yet.
+    pub(super) fn awaits_deletion(&self, cluster: &Cluster) -> bool {
+        self.marks.iter().any(|mark| {
+            let Mark::Deleted(key) = mark else { return false };
+            cluster.object(key).is_some_and(|object| object.meta().is_terminating())
+        })
+    }
+
     /// Whether both have set the same field.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
         let mut own = self.marks.iter().filter_map(Mark::field);
@@ -256,9 +264,7 @@ impl Mark {
             Self::Created(key) => {
                 cluster.object(key).is_some_and(|object| !object.meta().is_terminating())
             }
-            Self::Deleted(key) => {
-                cluster.object(key).is_none_or(|object| object.meta().is_terminating())
-            }
+            Self::Deleted(key) => cluster.object(key).is_none(),
             Self::Disconnected(machine) => cluster.is_partitioned(machine),
             Self::Fault(fault) => is_in_effect(fault, cluster),
             Self::FullClaim { claim, .. } => state_of(recording, Subject::Claim(claim.clone()))
