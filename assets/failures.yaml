@@ -644,7 +644,8 @@
   - &crowd >-
     kubectl -n kube-system run crowd --rm -i --restart=Never --image=busybox:1.36 --
     sh -c 'for i in $(seq 1200); do wget -qO- -T 2 ${service}.${namespace}:${servicePort} & sleep 0.0$((20 + RANDOM % 61)); done >/dev/null 2>&1'
-  undo: [&no-crowd kubectl -n kube-system delete pod crowd --now --ignore-not-found]
+  # Without --force, the command would wait for ever if the Pod's node is off.
+  undo: [&no-crowd kubectl -n kube-system delete pod crowd --force --ignore-not-found]
   protections:
   - *replicas
   - title:
@@ -1270,7 +1271,8 @@
   needs: [master-machines]
   run: [fault FillEtcd]
   undo: &make-room
-  - ssh ${master} '${etcdctl} compact $(${etcdctl} get x -w json | jq .header.revision)'
+  # A full etcd takes no writes, so after an interrupted repair this revision is compacted already.
+  - ssh ${master} '${etcdctl} compact $(${etcdctl} get x -w json | jq .header.revision) || true'
   - ssh ${master} ${etcdctl} defrag --cluster
   - ssh ${master} ${etcdctl} alarm disarm
   cost: api

@@ -2067,6 +2067,7 @@ experiment-warning-stuck-rollout = Warning: the rollout that started at { $clock
 experiment-warning-nothing-changed = Warning: the command at { $clock } changed nothing, because the object was already in that state.
 experiment-warning-no-effect = Warning: the failure at { $clock } had no effect, so it tested nothing.
 experiment-warning-still-waiting = Warning: the run ended while Kubernetes was still waiting to react to the entry at { $clock }. Increase `duration` to see the result.
+experiment-warning-repair-failed = Warning: the failure at { $clock } was not repaired: { $detail }
 experiment-warning-after-failed-command = Warning: the check at { $clock } follows a command that failed.
 experiment-warning-unknown-namespace = Warning: the check at { $clock } names the namespace { $name }, which does not exist.
 experiment-warning-impossible-value = Warning: the check at { $clock } compares with `{ $name }`, which can never occur there.

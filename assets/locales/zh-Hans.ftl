@@ -1921,6 +1921,7 @@ experiment-warning-stuck-rollout = 警告：{ $clock } 开始的滚动更新一�
 experiment-warning-nothing-changed = 警告：{ $clock } 的命令没有改变任何东西，因为对象已经是该状态。
 experiment-warning-no-effect = 警告：{ $clock } 的故障没有产生效果，所以没有测到任何东西。
 experiment-warning-still-waiting = 警告：运行结束时，Kubernetes 还在等待，尚未处理 { $clock } 的条目。请加长 `duration` 以查看结果。
+experiment-warning-repair-failed = 警告：{ $clock } 的故障未能修复：{ $detail }
 experiment-warning-after-failed-command = 警告：{ $clock } 的检查之前有命令失败了。
 experiment-warning-unknown-namespace = 警告：{ $clock } 的检查指定了不存在的命名空间 { $name }。
 experiment-warning-impossible-value = 警告：{ $clock } 的检查与 `{ $name }` 比较，但这个值不可能出现。

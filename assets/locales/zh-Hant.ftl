@@ -1921,6 +1921,7 @@ experiment-warning-stuck-rollout = 警告：{ $clock } 開始的滾動更新一�
 experiment-warning-nothing-changed = 警告：{ $clock } 的指令沒有改變任何東西，因為物件已經是該狀態。
 experiment-warning-no-effect = 警告：{ $clock } 的故障沒有產生效果，所以沒有測到任何東西。
 experiment-warning-still-waiting = 警告：執行結束時，Kubernetes 還在等待，尚未處理 { $clock } 的項目。請加長 `duration` 以查看結果。
+experiment-warning-repair-failed = 警告：{ $clock } 的故障未能修復：{ $detail }
 experiment-warning-after-failed-command = 警告：{ $clock } 的檢查之前有指令失敗了。
 experiment-warning-unknown-namespace = 警告：{ $clock } 的檢查指定了不存在的命名空間 { $name }。
 experiment-warning-impossible-value = 警告：{ $clock } 的檢查與 `{ $name }` 比較，但這個值不可能出現。

@@ -149,6 +149,7 @@ dashboard-repair-network = reconnect { $name }
 dashboard-repair-leader-cut-off = reconnect
 dashboard-repair-node-cut-off = reconnect
 dashboard-repair-api-server-down = start the API server
+dashboard-repair-kubelet-certificate = renew the certificate of { $name }
 dashboard-repair-component = start { $name }
 dashboard-repair-etcd-slow = restore the disk
 dashboard-repair-drain = uncordon { $name }

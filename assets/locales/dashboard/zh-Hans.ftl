@@ -135,6 +135,7 @@ dashboard-repair-network = 恢复 { $name } 的网络
 dashboard-repair-leader-cut-off = 恢复网络
 dashboard-repair-node-cut-off = 恢复网络
 dashboard-repair-api-server-down = 启动 API server
+dashboard-repair-kubelet-certificate = 更新 { $name } 的证书
 dashboard-repair-component = 启动 { $name }
 dashboard-repair-etcd-slow = 恢复磁盘速度
 dashboard-repair-drain = 让 { $name } 恢复调度

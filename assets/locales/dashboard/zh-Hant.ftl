@@ -135,6 +135,7 @@ dashboard-repair-network = 恢復 { $name } 的網路
 dashboard-repair-leader-cut-off = 恢復網路
 dashboard-repair-node-cut-off = 恢復網路
 dashboard-repair-api-server-down = 啟動 API server
+dashboard-repair-kubelet-certificate = 更新 { $name } 的憑證
 dashboard-repair-component = 啟動 { $name }
 dashboard-repair-etcd-slow = 恢復磁碟速度
 dashboard-repair-drain = 讓 { $name } 恢復排程

@@ -70,7 +70,7 @@ pub use comparison::{
 pub use experiment::{CommandRun, Item, Programme};
 pub use live::{
     Coverage, Difference, LiveRun, Retry, Review, RunRow, RunTable, Runs, Standing, Step, StepKind,
-    is_small,
+    is_observed, is_small,
 };
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};

@@ -362,7 +362,7 @@ pod-has-restarted = The Pod is ready, but { $container } has been restarted { $r
     [signal] a signal ended it, with exit code { $code }.
    *[exit] it ended with exit code { $code }.
   }
-pod-status-lags = The Pod's containers are ready. Its status does not say so yet.
+pod-status-lags = The Pod's containers are ready, but its status does not say so yet.
 pod-is-finishing = The Pod's containers have done their work. Its status does not say so yet.
 pod-partly-done = The container { $container } has done its work. The Pod completes when its other containers have ended too.
 readiness-gate = { $is_set ->

@@ -3,8 +3,10 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::ComponentName;
+use podlab_cluster::{ComponentName, ControlPlaneProblem, Unit};
 use podlab_engine::SimDuration;
+use podlab_explain::diagnosis::{Change, Subject as Asked, diagnose};
+use podlab_lab::is_observed;
 use podlab_lab::recording::Subject;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::lane::NodeState;
@@ -208,7 +210,8 @@ fn of_problem(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
     let is_release_broken =
         workload.pods.iter().all(|pod| pod.set != Some(0) || !pod.mark.is_well());
     let line = format!("{} rollout undo {key}", kubectl(key));
-    (key.kind == Kind::Deployment && is_release_broken)
+    let has_revision = scene.cluster.object(key).as_ref().is_some_and(is_observed);
+    (key.kind == Kind::Deployment && is_release_broken && has_revision)
         .then(|| labelled(scene, "dashboard-repair-rollout", &key.name, vec![line]))
 }
 
@@ -233,15 +236,42 @@ fn of_machines(scene: &Scene<'_>, names: &[&str], power_id: &str) -> Option<Repa
         ));
     }
 
+    if let Some(repair) = names.iter().find_map(|name| of_expired_kubelet(scene, name)) {
+        return Some(repair);
+    }
+
     let mut components = cluster.components().into_iter();
-    // The other components exit by themselves while etcd has no quorum, and come back with it.
-    let is_stopped =
-        |component| component == ComponentName::Etcd || cluster.etcd_summary().has_quorum();
-    let stopped = components
-        .find(|it| !it.is_up && names.contains(&&*it.node) && is_stopped(it.component))?;
+    let would_start = |component, machine: &str| match component {
+        ComponentName::Etcd => true,
+        ComponentName::Kubelet => cluster
+            .service_problem(machine, Unit::Kubelet)
+            .is_some_and(|problem| problem.failure.is_none() && !problem.is_outdated),
+        // The others exit by themselves while etcd has no quorum, and come back with it.
+        _ => cluster.etcd_summary().has_quorum(),
+    };
+    let stopped = components.find(|process| {
+        !process.is_up
+            && names.contains(&&*process.node)
+            && would_start(process.component, &process.node)
+    })?;
     let component = stopped.component.as_str();
     let line = format!("fault StartComponent {component} {}", stopped.node);
     Some(labelled(scene, "dashboard-repair-component", component, vec![line]))
+}
+
+/// A kubelet that was off while its certificate expired cannot renew it. *why* knows the commands.
+fn of_expired_kubelet(scene: &Scene<'_>, machine: &str) -> Option<Repair> {
+    let is_expired = |problem: &ControlPlaneProblem| matches!(problem, ControlPlaneProblem::ExpiredCertificate { component: ComponentName::Kubelet, node, .. } if **node == *machine);
+    if !scene.cluster.control_plane_problems().iter().any(is_expired) {
+        return None;
+    }
+
+    let kubelet =
+        Asked::Component { component: ComponentName::Kubelet, node: Some(machine.into()) };
+    let remedy = diagnose(scene.cluster, &kubelet).remedies.into_iter().next()?;
+    let Change::Commands(commands) = remedy.change? else { return None };
+    let lines = commands.lines().map(str::to_owned).collect();
+    Some(labelled(scene, "dashboard-repair-kubelet-certificate", machine, lines))
 }
 
 /// Goes back to the replicas before the user scaled, or else to as many as the quota allows.

@@ -354,6 +354,7 @@ fn warning(locale: &Locale, warning: &Warning, clock: &str) -> Sentence {
         Warning::NoEffect(_) => ("no-effect", "", ""),
         Warning::StillWaiting => ("still-waiting", "", ""),
         Warning::AfterFailedCommand => ("after-failed-command", "", ""),
+        Warning::RepairFailed(error) => ("repair-failed", "", error.as_str()),
         Warning::UnknownNamespace(name) => ("unknown-namespace", name.as_str(), ""),
         Warning::Doubtful(doubt) => doubt_wording(doubt),
         Warning::Unreached(name) => ("unreached", &**name, ""),

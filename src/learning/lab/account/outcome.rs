@@ -109,6 +109,8 @@ pub enum Warning {
     UnknownNamespace(String),
     /// A check follows a command that failed.
     AfterFailedCommand,
+    /// The repair that `for` asks for has failed, with this error.
+    RepairFailed(String),
     /// A check holds, but may prove nothing.
     Doubtful(Doubt),
     /// An expectation about requests is met, but no request reaches the broken workload.

@@ -37,6 +37,8 @@ pub struct Item {
     pub retry: Option<Retry>,
     /// The error of a user's script that may have done a part of its work.
     pub refusal: Option<String>,
+    /// Why the repair that `for` asks for has failed.
+    repair_error: Option<String>,
     /// Whether it overlaps with another action in a cluster that is too large for replays.
     pub is_unattributed: bool,
     /// That of a user's action.
@@ -94,6 +96,7 @@ impl Item {
             step: None,
             retry: None,
             refusal: None,
+            repair_error: None,
             is_unattributed: false,
             standing: Standing::Running,
             closed_at: None,
@@ -327,9 +330,9 @@ impl Item {
             return self.fail(LabError::Refused(error));
         }
         if let (Repair::Started { at, script }, true) = (repair, act.awaits_repair) {
-            let is_running =
-                follow_script(script, false, act, stage.recorder, stage.cluster).is_none();
-            act.awaits_repair = is_running && stage.cluster.now() < at + COMMAND_TIME_MAX;
+            let end = follow_script(script, false, act, stage.recorder, stage.cluster);
+            act.awaits_repair = end.is_none() && stage.cluster.now() < at + COMMAND_TIME_MAX;
+            self.repair_error = end.and_then(Result::err);
         }
     }
 
@@ -548,7 +551,7 @@ impl Item {
         else {
             return None;
         };
-        Some(at.since(self.account()?.began_at))
+        Some(at.since(self.account().filter(|_| self.repair_error.is_none())?.began_at))
     }
 
     /// Whether it belongs among the results. A change does if it has done harm or has expectations.
@@ -565,7 +568,8 @@ impl Item {
     pub fn warnings(&self) -> Vec<Warning> {
         let Some(checked) = self.checked().filter(|checked| checked.holds) else {
             let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
-            return self.account_warning().into_iter().chain(unreached).collect();
+            let unrepaired = self.repair_error.clone().map(Warning::RepairFailed);
+            return self.account_warning().into_iter().chain(unreached).chain(unrepaired).collect();
         };
 
         // The namespace explains why there was nothing to check.

@@ -36,7 +36,7 @@ pub use action::{Retry, Standing};
 use observation::Observer;
 pub use review::Review;
 pub use runs::{RunRow, RunTable, Runs};
-pub use setup::Difference;
+pub use setup::{Difference, is_observed};
 pub use steps::{Step, StepKind};
 
 /// A cluster with more Pods or nodes is recorded only from the first action, and is never replayed.

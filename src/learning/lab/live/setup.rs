@@ -92,8 +92,10 @@ impl Setup {
         patches.filter_map(|(key, old, new)| patch(key, &settings(old), &settings(new))).collect()
     }
 
-    /// If the Pod template of a workload has been edited since a failure left it like this: the
-    /// command that takes back the failure alone. A rollback would take back the edit too.
+    /// The command that takes back the failure which left a workload like this, if a rollback would not.
+    ///
+    /// A rollback would also take back later edits. It needs revisions, which only a running controller
+    /// writes, and which an earlier rollback has reordered.
     pub(super) fn repair_beside_edit(
         &self,
         workload: &ObjectKey,
@@ -102,10 +104,13 @@ impl Setup {
     ) -> Option<String> {
         let template =
             |it: &Object| json!({"spec": {"template": settings(it)["spec"]["template"]}});
-        let left = template(self.objects.get(workload)?);
-        let is_edited = template(&now.object(workload)?) != left;
-        let before = template(before.objects.get(workload).filter(|_| is_edited)?);
-        Some(patch(workload, &left, &before).unwrap_or_else(|| "true".to_owned()))
+        let (left, present) = (self.objects.get(workload)?, now.object(workload)?);
+        let generation = |object: &Object| object.meta().common().generation;
+        if generation(left) == generation(&present) && is_observed(&present) {
+            return None;
+        }
+        let before = template(before.objects.get(workload)?);
+        Some(patch(workload, &template(left), &before).unwrap_or_else(|| "true".to_owned()))
     }
 
     fn rewritten<'s>(
@@ -121,6 +126,13 @@ impl Setup {
                 || old.meta().common().resource_version != new.meta().common().resource_version
         })
     }
+}
+
+/// Whether the controller of a workload has seen its latest change.
+#[must_use]
+pub fn is_observed(workload: &Object) -> bool {
+    let value = workload.to_value();
+    value["status"]["observedGeneration"] == value["metadata"]["generation"]
 }
 
 /// A volume is known by its claim, since a new one has another name.

@@ -55,6 +55,11 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
     let mut affected =
         Vec::from_iter(group.effects.iter().flat_map(|problem| objects(scene, problem)));
     affected.extend(stranded(scene, head).map(|workload| workload.id.0.clone()));
+    let links = group.head.diagnosis.iter().flat_map(|found| &found.links);
+    affected.extend(links.filter_map(|link| match &link.subject {
+        Asked::Object(key) if key.kind == Kind::Service => Some(key.clone()),
+        _ => None,
+    }));
     if let Problem::Call { pod, .. } = head {
         affected.extend(scene.workload(pod).map(|workload| workload.id.0.clone()));
     }

@@ -48,6 +48,8 @@ const CALM: SimDuration = SimDuration::from_secs(3);
 /// A Pod can lose requests until its grace period ends. Source: the default of
 /// `terminationGracePeriodSeconds`, and a second for the client to notice.
 const LEAVING_MAX: SimDuration = SimDuration::from_secs(31);
+/// It refuses new connections only until the rules of every node have dropped it.
+const STALE_RULES_MAX: SimDuration = SimDuration::from_secs(6);
 
 pub(in crate::diagnosis) fn examine(cluster: &Cluster, name: &Arc<str>) -> Verdict {
     let Some(load) = cluster.loads().iter().find(|load| load.spec.name == *name) else {
@@ -202,7 +204,7 @@ pub(super) fn departure(
             let (namespace, name) = &removed.service;
             let key =
                 services.iter().find(|key| key.namespace == *namespace && key.name == *name)?;
-            is_about_then(removed.at, failed_at, load).then_some((key, removed))
+            is_about_then(removed.at, failed_at, outcome, load).then_some((key, removed))
         })
         .last()?;
 
@@ -268,9 +270,10 @@ fn single_replica(cluster: &Cluster, workload: &ObjectKey, pod: &ObjectKey) -> O
 }
 
 /// A process stops a moment before the EndpointSlice says so.
-fn is_about_then(removed_at: SimTime, failed_at: SimTime, load: &Load) -> bool {
+fn is_about_then(removed_at: SimTime, failed_at: SimTime, outcome: Outcome, load: &Load) -> bool {
+    let longest = if outcome == Outcome::Refused { STALE_RULES_MAX } else { LEAVING_MAX };
     removed_at <= failed_at + SimDuration::from_secs(1)
-        && failed_at <= removed_at + LEAVING_MAX + load.spec.timeout
+        && failed_at <= removed_at + longest + load.spec.timeout
 }
 
 /// For a text to choose by.

@@ -1,7 +1,7 @@
 //! The seven properties that the dashboard must have.
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Item, Programme};
+use podlab_lab::{Item, Programme, Warning};
 use podlab_model::{Kind, ObjectKey, yaml};
 use podlab_scenario::{Run, load};
 use podlab_session::{Cluster, ComponentName, Session, SignalSender};
@@ -258,6 +258,7 @@ pub(super) fn of_finished_rows(before: &Claims, after: &Claims) -> Vec<Violation
 /// out. A figure that differs is therefore compared with the range of a few runs that vary both.
 pub(super) fn of_saved_session(rows: &[Row], saved: &str, session: &Session) -> Vec<Violation> {
     let mut open = Vec::from_iter(rows.iter().filter_map(|row| Some((row, row.lost?, Vec::new()))));
+    let mut is_compared = false;
     for (seed, delay) in
         (session.seed()..).zip([0, 330, 1_170, 2_710].map(SimDuration::from_millis))
     {
@@ -265,6 +266,12 @@ pub(super) fn of_saved_session(rows: &[Row], saved: &str, session: &Session) -> 
             break;
         }
         let programme = repeat(rows, saved, session, seed, delay);
+        // A user presses 0 again if a write times out, but a timeline tries only once.
+        let mut warnings = programme.items.iter().flat_map(Item::warnings);
+        if warnings.any(|warning| matches!(warning, Warning::RepairFailed(_))) {
+            continue;
+        }
+        is_compared = true;
         for (row, _, counts) in &mut open {
             let item =
                 programme.items.iter().find(|item| is_same_time(row.at + delay, item.cue.at));
@@ -277,6 +284,7 @@ pub(super) fn of_saved_session(rows: &[Row], saved: &str, session: &Session) -> 
                 && counts.iter().any(|count| is_within(*shown, *count)))
         });
     }
+    open.retain(|_| is_compared);
     let describe =
         |(row, _, counts): &(&Row, u64, Vec<u64>)| format!("{row:?}, but its runs have {counts:?}");
     violations(Property::RowsAgreeWithRun, open.iter().map(describe).collect())

@@ -171,7 +171,7 @@ impl Witness {
         let mut lines =
             Vec::from_iter((0..writes).map(|n| format!("kubectl create configmap judge-{n}")));
         let mut claims = Vec::new();
-        for (key, pod) in self.objects(cluster, Kind::Pod).iter().filter(|(_, pod)| is_ready(pod)) {
+        for (key, pod) in self.objects(cluster, Kind::Pod).iter() {
             for mount in list(&pod["spec"]["containers"][0]["volumeMounts"]) {
                 let volume =
                     list(&pod["spec"]["volumes"]).iter().find(|it| it["name"] == mount["name"]);
@@ -247,6 +247,9 @@ impl Witness {
     fn unreachable_services(&mut self, cluster: &Cluster) -> Vec<Broken> {
         let (pods, policies) =
             (self.objects(cluster, Kind::Pod), self.objects(cluster, Kind::NetworkPolicy));
+        // A node whose watch hangs on a master that is cut off does not learn of a new policy.
+        let is_enforced =
+            masters(cluster).iter().all(|master| !cluster.is_partitioned(&master.name));
         let mut broken = Vec::new();
         for (key, service) in self.objects(cluster, Kind::Service).iter() {
             let selector = &service["spec"]["selector"];
@@ -262,7 +265,7 @@ impl Witness {
                         && selects(&policy["spec"]["podSelector"]["matchLabels"], key, pod)
                 };
                 ports.first().is_some_and(|port| port["containerPort"] != *target)
-                    || policies.iter().any(denies)
+                    || is_enforced && policies.iter().any(denies)
             };
             if !own.iter().all(is_closed) {
                 continue;
