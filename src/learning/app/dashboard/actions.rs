@@ -39,6 +39,13 @@ enum Slot {
     Power(&'static str),
 }
 
+/// Where a failure may strike, and whether it is about to.
+struct Aim {
+    survey: Survey,
+    /// Planning the fixes is most of the work, and a label does not need them.
+    needs_fixes: bool,
+}
+
 fn table(role: Role) -> &'static [Slot] {
     use Slot::{Delete, Either, Failure, Power};
     // A quota or a LimitRange may refuse a Pod that asks for too much.
@@ -83,13 +90,14 @@ pub fn numbered(scene: &Scene<'_>) -> Arc<Vec<NumberedAction>> {
 
 fn numbered_of(scene: &Scene<'_>, key: &ObjectKey) -> Vec<NumberedAction> {
     let is_checked = scene.cluster.count_of(Kind::Pod) <= CHECKED_PODS_MAX;
-    let survey = is_checked.then(|| Survey::around(scene.cluster, key));
+    let aim =
+        is_checked.then(|| Aim { survey: Survey::around(scene.cluster, key), needs_fixes: false });
 
     let slots = table(scene.role(key)).iter().enumerate();
     let action = |(index, slot): (usize, &Slot)| NumberedAction {
         number: index + 1,
         label: label(scene, key, *slot),
-        is_available: survey.as_ref().is_none_or(|it| effect(scene, key, *slot, it).is_ok()),
+        is_available: aim.as_ref().is_none_or(|aim| effect(scene, key, *slot, aim).is_ok()),
     };
     slots.map(action).collect()
 }
@@ -107,7 +115,8 @@ pub fn choose(scene: &Scene<'_>, number: usize) -> Effect {
         return Err(scene.context.sentence("dashboard-no-such-action", &values));
     };
 
-    effect(scene, key, *slot, &Survey::around(scene.cluster, key)).map_err(|reason| {
+    let aim = Aim { survey: Survey::around(scene.cluster, key), needs_fixes: true };
+    effect(scene, key, *slot, &aim).map_err(|reason| {
         let values = [("action", &*label(scene, key, *slot)), ("reason", &reason)];
         scene.context.sentence("dashboard-unavailable", &values)
     })
@@ -118,7 +127,7 @@ pub fn choose(scene: &Scene<'_>, number: usize) -> Effect {
 /// # Errors
 /// What the failure needs and the cluster lacks.
 pub fn inject_named(scene: &Scene<'_>, name: &str) -> Effect {
-    plan(scene, name, &Survey::of(scene.cluster))?
+    plan(scene, name, &Aim { survey: Survey::of(scene.cluster), needs_fixes: true })?
         .map_err(|need| words::needs(scene.context.locale, need))
 }
 
@@ -135,41 +144,35 @@ fn label(scene: &Scene<'_>, key: &ObjectKey, slot: Slot) -> String {
     }
 }
 
-fn effect(scene: &Scene<'_>, key: &ObjectKey, slot: Slot, survey: &Survey) -> Effect {
+fn effect(scene: &Scene<'_>, key: &ObjectKey, slot: Slot, aim: &Aim) -> Effect {
     let delete = |flags| command(format!("{} delete pod {} {flags}", kubectl(key), key.name));
     match slot {
         Slot::Delete if is_terminating(scene, key) => Ok(delete("--force --grace-period=0")),
         // The failure needs a Pod that is ready, but any Pod can be deleted.
         Slot::Delete => {
-            Ok(inject(scene, key, "sigterm", survey).unwrap_or_else(|_| delete("--wait=false")))
+            Ok(inject(scene, key, "sigterm", aim).unwrap_or_else(|_| delete("--wait=false")))
         }
         Slot::Power(_) if !scene.cluster.is_on(&key.name) => Ok(repair::power_on(scene, key)),
-        Slot::Failure(name) | Slot::Power(name) => inject(scene, key, name, survey),
+        Slot::Failure(name) | Slot::Power(name) => inject(scene, key, name, aim),
         Slot::Either(names) => {
-            let first = inject(scene, key, names[0], survey);
+            let first = inject(scene, key, names[0], aim);
             first.or_else(|reason| {
-                names[1..]
-                    .iter()
-                    .find_map(|name| inject(scene, key, name, survey).ok())
-                    .ok_or(reason)
+                names[1..].iter().find_map(|name| inject(scene, key, name, aim).ok()).ok_or(reason)
             })
         }
     }
 }
 
-fn inject(scene: &Scene<'_>, key: &ObjectKey, name: &str, survey: &Survey) -> Effect {
-    plan(scene, name, survey)?.map_err(|need| reason(scene, key, need, survey))
+fn inject(scene: &Scene<'_>, key: &ObjectKey, name: &str, aim: &Aim) -> Effect {
+    plan(scene, name, aim)?.map_err(|need| reason(scene, key, need, &aim.survey))
 }
 
 /// The outer error says that there is no such failure.
-fn plan(
-    scene: &Scene<'_>,
-    name: &str,
-    survey: &Survey,
-) -> Result<Result<LabCommand, Need>, String> {
+fn plan(scene: &Scene<'_>, name: &str, aim: &Aim) -> Result<Result<LabCommand, Need>, String> {
     let failure = failure::find(scene.active.session.scenario(), name);
     let failure = failure.map_err(|error| error.to_string())?;
-    let plans = Plan::choices(failure, scene.cluster, survey, 1);
+    let bare = (!aim.needs_fixes).then(|| failure.without_protections());
+    let plans = Plan::choices(bare.as_ref().unwrap_or(failure), scene.cluster, &aim.survey, 1);
     Ok(plans.map(|mut plans| LabCommand::Break(Box::new(plans.swap_remove(0)))))
 }
 

@@ -12,11 +12,14 @@ use crate::symbols::Symbols;
 /// While time runs, a value is worked out again after this much of it.
 const LIFETIME_MICROS: u64 = 250_000;
 
+/// The last value, with all that it depends on.
+pub(super) struct Memo<K, V>(Mutex<Option<(K, Arc<V>)>>);
+
 /// `K` is what the value depends on, besides the cluster and the language.
-pub(super) struct Cache<K, V>(Mutex<Option<(Key<K>, Arc<V>)>>);
+pub(super) type Cache<K, V> = Memo<Key<K>, V>;
 
 #[derive(PartialEq)]
-struct Key<K> {
+pub(super) struct Key<K> {
     branch: Branch,
     moment: u64,
     recorded_until: Option<SimTime>,
@@ -26,9 +29,19 @@ struct Key<K> {
     own: K,
 }
 
-impl<K, V> Default for Cache<K, V> {
+impl<K, V> Default for Memo<K, V> {
     fn default() -> Self {
         Self(Mutex::new(None))
+    }
+}
+
+impl<K: PartialEq, V> Memo<K, V> {
+    pub(super) fn recall(&self, key: K, work_out: impl FnOnce() -> V) -> Arc<V> {
+        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        match &*cached {
+            Some((known, value)) if *known == key => Arc::clone(value),
+            _ => Arc::clone(&cached.insert((key, Arc::new(work_out()))).1),
+        }
     }
 }
 
@@ -44,11 +57,6 @@ impl<K: PartialEq, V> Cache<K, V> {
             symbols: scene.context.symbols,
             own,
         };
-
-        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        match &*cached {
-            Some((known, value)) if *known == key => Arc::clone(value),
-            _ => Arc::clone(&cached.insert((key, Arc::new(work_out()))).1),
-        }
+        self.recall(key, work_out)
     }
 }

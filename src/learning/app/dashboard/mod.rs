@@ -75,6 +75,7 @@ pub struct Dashboard {
     /// `None` until the user selects something or acts.
     pub selection: Option<Selection>,
     pub fixes: fixes::Fixes,
+    picture: cache::Memo<scene::PictureKey, podlab_picture::Picture>,
     status: cache::Cache<Option<String>, status::Status>,
     actions: cache::Cache<ObjectKey, Vec<actions::NumberedAction>>,
 }

@@ -1,5 +1,7 @@
 //! The picture of the cluster at the viewed instant, with the selected object.
 
+use std::sync::Arc;
+
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
@@ -15,6 +17,7 @@ use podlab_picture::service::Service;
 use podlab_picture::workload::Workload;
 use podlab_picture::{Mark, Options, Picture};
 use podlab_scenario::failure::workload_of;
+use podlab_session::session::Branch;
 
 use super::{Selection, duration};
 use crate::context::Context;
@@ -29,11 +32,21 @@ pub struct Scene<'a> {
     pub context: Context<'a>,
     pub active: &'a ActiveSession,
     pub cluster: &'a Cluster,
-    pub picture: Picture,
+    pub picture: Arc<Picture>,
     /// Whether the lesson hides the state of some objects.
     pub is_veiled: bool,
     /// `None` in a cluster without any object or machine.
     pub selected: Option<ObjectKey>,
+}
+
+/// A key and its frame make several scenes of one instant, which share a picture.
+#[derive(PartialEq)]
+pub(super) struct PictureKey {
+    branch: Branch,
+    at: SimTime,
+    inputs: usize,
+    causes: usize,
+    options: Options,
 }
 
 /// The kinds of object that have different actions.
@@ -67,9 +80,18 @@ impl<'a> Scene<'a> {
                 (veil, symptoms_only || secrets::hides_results(&active.session));
         }
         let is_veiled = !options.veil.is_empty();
-        let picture = scene::picture(context, &active.session, &mut options, None);
 
-        let cluster = active.session.cluster();
+        let (session, cluster) = (&active.session, active.session.cluster());
+        let key = PictureKey {
+            branch: Branch::of(session),
+            at: cluster.now(),
+            inputs: session.journal().entries().len(),
+            causes: cluster.trace().len(),
+            options: options.clone(),
+        };
+        let draw = || scene::picture(context, session, &mut options, None);
+        let picture = active.view.dashboard.picture.recall(key, draw);
+
         let mut scene =
             Self { context: *context, active, cluster, picture, is_veiled, selected: None };
         scene.selected = selection.and_then(|it| scene.follow(it)).or_else(|| scene.first_object());

@@ -229,7 +229,7 @@ impl Plan {
         };
 
         let mut plan = Self {
-            failure: Failure { protections: Vec::new(), ..failure.clone() },
+            failure: failure.without_protections(),
             site: site.clone(),
             target,
             values: SortedMap::new(),

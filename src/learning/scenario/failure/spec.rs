@@ -227,6 +227,30 @@ pub enum Edit {
 }
 
 impl Failure {
+    /// A copy without the protections, which are most of its size.
+    #[must_use]
+    pub fn without_protections(&self) -> Self {
+        Self {
+            name: self.name.clone(),
+            group: self.group,
+            title: self.title.clone(),
+            words: self.words.clone(),
+            target: self.target,
+            prefer: self.prefer.clone(),
+            say: self.say.clone(),
+            symptom: self.symptom,
+            needs: self.needs.clone(),
+            prepare: self.prepare.clone(),
+            run: self.run.clone(),
+            check: self.check.clone(),
+            undo: self.undo.clone(),
+            watch: self.watch,
+            cost: self.cost,
+            lesson: self.lesson.clone(),
+            protections: Vec::new(),
+        }
+    }
+
     /// Whether its commands work for several Pods as they do for one.
     pub(crate) fn takes_count(&self) -> bool {
         let deletes = self.has_in_run("delete pod ${pod} --wait=false") && self.check.is_none();
