@@ -9,7 +9,9 @@ use serde_json::{Value, json};
 use podlab_model::yaml;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, notes, paper, pause};
+use podlab_scenario::{
+    Language, Scenario, Text, class_exam, load_stored, narration, notes, paper, pause,
+};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
 /// What a seat has in place of an expression that is withheld.
@@ -104,6 +106,7 @@ impl ClassLesson {
     fn without_texts(&self, disclosed: &Disclosed) -> Value {
         let mut document = self.document.clone();
         pause::move_to_labels(&mut document);
+        narration::move_to_labels(&self.scenario, &mut document);
         let spec = &mut document["spec"];
         // Even an empty list would make a lesson of an experiment.
         if !is_stepless(&self.scenario) {

@@ -56,6 +56,7 @@ mod load_failure;
 pub mod markdown;
 mod mistakes;
 pub mod mutation;
+pub mod narration;
 pub mod new_nodes;
 pub mod notes;
 mod origins;

@@ -132,6 +132,7 @@ fn flaw_in(
             .or_else(|| of_strength(entry, failure))
             .or_else(|| of_repeats(entry))
             .or_else(|| of_place(entry, place))
+            .or_else(|| of_narration(entry, place, spec))
             .or_else(|| of_pause(entry, place, spec))?;
         Some(Flaw {
             pointer: format!("{list}/{index}/{field}"),
@@ -249,6 +250,20 @@ fn of_place(entry: &TimelineEntry, place: Place) -> Option<Misuse> {
         &format!("this `{field}` works only in `spec.timeline`, from the start on"),
         later,
     )
+}
+
+fn of_narration(entry: &TimelineEntry, place: Place, spec: &ScenarioSpec) -> Option<Misuse> {
+    if entry.say.is_empty() {
+        None
+    } else if spec.defaults.is_none() || place != Place::Experiment {
+        let message = "an entry has `say` only in a scenario without `steps`";
+        misuse("say", message, "put the text into a step, and give the entry `afterStep`")
+    } else if entry.at.is_before_arrival {
+        let message = "an entry with a negative `at` happens before anybody can read its `say`";
+        misuse("say", message, "describe the initial state in `summary`")
+    } else {
+        None
+    }
 }
 
 fn of_pause(entry: &TimelineEntry, place: Place, spec: &ScenarioSpec) -> Option<Misuse> {

@@ -107,6 +107,7 @@ fn long_texts(document: &Value) -> Vec<String> {
         }
     }
 
+    texts.extend(items(document, "/spec/timeline").into_iter().map(|entry| entry + "/say"));
     texts.extend(items(document, "/spec/wrong").into_iter().map(|wrong| wrong + "/because"));
     texts
 }

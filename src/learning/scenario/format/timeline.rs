@@ -10,6 +10,7 @@ use podlab_engine::SimDuration;
 use super::amount::Amount;
 use super::check::Check;
 use super::time::{Duration, Offset, span_of};
+use crate::text::Text;
 
 /// Something that happens by itself.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
@@ -21,6 +22,9 @@ pub struct TimelineEntry {
     /// answered that step's question. If the step has no question, it pauses until the step is done.
     #[serde(default)]
     pub after_step: Option<usize>,
+    /// In an experiment: what happens next, and what to watch. The app pauses before the entry to show it.
+    #[serde(default)]
+    pub say: Text,
     /// A failure of the lab, such as `pending` or `sigterm`. `podlab break` lists them.
     #[serde(default, rename = "break")]
     pub failure: Option<String>,

@@ -35,6 +35,9 @@ impl Lint<'_> {
             self.warning("/spec", "there is no debrief", hint);
         }
 
+        for (index, entry) in ScenarioSpec::of(scenario).timeline.iter().enumerate() {
+            self.text(&format!("/spec/timeline/{index}/say"), &entry.say, false);
+        }
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             self.text(&format!("{at}/say"), &step.say, true);
