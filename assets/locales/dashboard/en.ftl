@@ -229,7 +229,6 @@ dashboard-no-fixes = podlab has no fixes to test for this failure.
 dashboard-fix-needless = No fix is needed: this failure had no impact.
 dashboard-no-fix-helps = None of the tested fixes helps. See the Prevent tab for results.
 dashboard-prevent-empty = Break something on the Cluster tab. podlab then repeats that failure on copies of the cluster, each with a different fix, and compares the results here.
-dashboard-prevent-after-timeline = The results appear here when the timeline has ended. Press > to skip ahead.
 dashboard-running-variants = Comparing variants and possible fixes...
 
 ## The menu that / opens
@@ -277,3 +276,36 @@ dashboard-plain-absent = absent
 dashboard-no-repair-on-page = podlab has no repair to offer now. Ask why it fails, or undo your last action.
 dashboard-no-fix-helps-on-page = None of the tested fixes helps.
 dashboard-needs-power-on-page = { $name } is powered off. Power it on first.
+
+## Playing a scenario
+
+playback-tab-results = Results
+playback-tab-source = Source
+playback-step = Step { $number } of { $count }
+playback-steps = Steps
+playback-end = End
+playback-end-text = That was the last step.
+playback-run-step = run this step
+playback-show-results = show the results
+playback-presenter = the presenter continues
+playback-next-in = next step in { $time }
+playback-faster = { $mark } { $speed } while nothing changes
+playback-normal-speed = normal speed
+playback-speed-up = speed up waits
+playback-waits-normal = Long waits now play at normal speed.
+playback-waits-faster = Long waits now play faster.
+playback-waits-not-here = This key speeds up the waits of a narrated scenario. Press > to skip to the next event.
+playback-plain-paused = Time is paused. Enter `resume` to run this step.
+playback-no-output = (no output)
+playback-log = log: { $line }
+playback-disturbed = You changed this run by hand, so it may differ from the scenario's.
+playback-results-later = The results appear here when the timeline has ended. Press > to skip ahead.
+playback-failed-requests = failed requests
+playback-last-run = Compared with the last run
+playback-variants = Variants
+playback-takeaways = Takeaways
+playback-key-return = go back to this step
+playback-break-it = Break this cluster yourself
+playback-edit = Edit a copy of the scenario
+playback-lesson = Lesson: { $title }
+playback-next = Next: { $title }

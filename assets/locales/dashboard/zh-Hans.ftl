@@ -211,7 +211,6 @@ dashboard-no-fixes = podlab 没有可以针对这个故障测试的解决办法�
 dashboard-fix-needless = 不需要解决办法：这个故障没有造成影响。
 dashboard-no-fix-helps = 测试过的解决办法都没有帮助。结果在“预防”标签页。
 dashboard-prevent-empty = 请先到“集群”标签页制造一个故障。podlab 会在集群的多个副本上重现它，每个副本采用不同的解决办法，并在这里比较结果。
-dashboard-prevent-after-timeline = 时间线结束后，结果会显示在这里。按 > 快进。
 dashboard-running-variants = 正在比较变体与可能的修正……
 
 dashboard-palette = 操作
@@ -257,3 +256,36 @@ dashboard-plain-absent = 不存在
 dashboard-no-repair-on-page = podlab 目前没有可用的修复。你可以查看原因，或撤销上一个操作。
 dashboard-no-fix-helps-on-page = 测试过的解决办法都没有帮助。
 dashboard-needs-power-on-page = { $name } 已断电。请先开启电源。
+
+## Playing a scenario
+
+playback-tab-results = 结果
+playback-tab-source = 源文件
+playback-step = 第 { $number } 步，共 { $count } 步
+playback-steps = 步骤
+playback-end = 结束
+playback-end-text = 这是最后一步。
+playback-run-step = 执行这一步
+playback-show-results = 显示结果
+playback-presenter = 由演示者继续
+playback-next-in = { $time } 后进入下一步
+playback-faster = { $mark } 没有变化，以 { $speed } 播放
+playback-normal-speed = 正常速度
+playback-speed-up = 加快等待
+playback-waits-normal = 较长的等待现在以正常速度播放。
+playback-waits-faster = 较长的等待现在会加速播放。
+playback-waits-not-here = 这个按键用来加快有解说的场景中的等待。按 > 跳到下一个事件。
+playback-plain-paused = 时间已暂停。输入 `resume` 执行这一步。
+playback-no-output = （没有输出）
+playback-log = 日志：{ $line }
+playback-disturbed = 你手动更改了这次运行，所以结果可能与场景本身的不同。
+playback-results-later = 时间线结束后，结果会显示在这里。按 > 可以往前跳。
+playback-failed-requests = 失败的请求
+playback-last-run = 与上次运行比较
+playback-variants = 变体
+playback-takeaways = 要点
+playback-key-return = 回到这一步
+playback-break-it = 自己破坏这个集群
+playback-edit = 编辑场景的副本
+playback-lesson = 课程：{ $title }
+playback-next = 下一个：{ $title }

@@ -211,7 +211,6 @@ dashboard-no-fixes = podlab 沒有可以針對這個故障測試的解法。
 dashboard-fix-needless = 不需要解法：這個故障沒有造成影響。
 dashboard-no-fix-helps = 測試過的解法都沒有幫助。結果在「預防」分頁。
 dashboard-prevent-empty = 請先到「叢集」分頁製造一個故障。podlab 會在叢集的多個副本上重現它，每個副本採用不同的解法，並在這裡比較結果。
-dashboard-prevent-after-timeline = 時間軸結束後，結果會顯示在這裡。按 > 快轉。
 dashboard-running-variants = 正在比較變體與可能的修正……
 
 dashboard-palette = 操作
@@ -257,3 +256,36 @@ dashboard-plain-absent = 不存在
 dashboard-no-repair-on-page = podlab 目前沒有可用的修復。你可以查看原因，或復原上一個操作。
 dashboard-no-fix-helps-on-page = 測試過的解法都沒有幫助。
 dashboard-needs-power-on-page = { $name } 已斷電。請先開啟電源。
+
+## Playing a scenario
+
+playback-tab-results = 結果
+playback-tab-source = 原始檔
+playback-step = 第 { $number } 步，共 { $count } 步
+playback-steps = 步驟
+playback-end = 結束
+playback-end-text = 這是最後一步。
+playback-run-step = 執行這一步
+playback-show-results = 顯示結果
+playback-presenter = 由簡報者繼續
+playback-next-in = { $time } 後進入下一步
+playback-faster = { $mark } 沒有變化，以 { $speed } 播放
+playback-normal-speed = 正常速度
+playback-speed-up = 加快等待
+playback-waits-normal = 較長的等待現在以正常速度播放。
+playback-waits-faster = 較長的等待現在會加速播放。
+playback-waits-not-here = 這個按鍵用來加快有解說的情境中的等待。按 > 跳到下一個事件。
+playback-plain-paused = 時間已暫停。輸入 `resume` 執行這一步。
+playback-no-output = （沒有輸出）
+playback-log = 日誌：{ $line }
+playback-disturbed = 你手動更動了這次執行，所以結果可能與情境本身的不同。
+playback-results-later = 時間軸結束後，結果會顯示在這裡。按 > 可以往前跳。
+playback-failed-requests = 失敗的請求
+playback-last-run = 與上次執行比較
+playback-variants = 變體
+playback-takeaways = 重點
+playback-key-return = 回到這一步
+playback-break-it = 自己破壞這個叢集
+playback-edit = 編輯情境的副本
+playback-lesson = 課程：{ $title }
+playback-next = 下一個：{ $title }

@@ -184,3 +184,4 @@ history-finished = finished
 history-refused = refused
 history-met = met
 history-unmet = not met
+history-disturbed = changed by hand

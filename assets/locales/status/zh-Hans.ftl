@@ -133,3 +133,4 @@ history-finished = 已结束
 history-refused = 被拒绝
 history-met = 符合
 history-unmet = 不符合
+history-disturbed = 已手动更改

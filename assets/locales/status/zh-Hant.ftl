@@ -133,3 +133,4 @@ history-finished = 已結束
 history-refused = 被拒絕
 history-met = 符合
 history-unmet = 不符合
+history-disturbed = 已手動更動

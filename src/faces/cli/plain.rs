@@ -7,9 +7,11 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 
+use podlab_app::lab::playback::Audience;
 use podlab_app::plain::block::Block;
 use podlab_tui::App;
 use podlab_tui::app::computer::is_downloading;
+use podlab_tui::app::playback;
 use podlab_tui::plain::PlainMode;
 
 use super::event_loop::{InputSource, Keyboard};
@@ -32,6 +34,7 @@ pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;
+        playback::play_for(player.app, Audience::Reader);
         // Reading and writing fail once the terminal is gone, which is a normal end.
         player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
     } else {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use podlab_app::lab::playback::Audience;
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
@@ -21,6 +22,7 @@ use podlab_tui::app::clipboard::{self, Clipboard};
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
 use podlab_tui::app::leaving::{self, Asking};
+use podlab_tui::app::playback;
 use podlab_tui::app::{App, Start};
 use podlab_tui::app::{computer, course, dashboard, keyboard, language, saved_file};
 use podlab_tui::theme::Theme;
@@ -414,6 +416,7 @@ fn run_until_left(app: &mut App, files: WatchedFiles) -> io::Result<()> {
     computer::save_in(app, Box::new(CurrentFolder));
     leaving::ask_first(app, Asking::Menu);
     keyboard::give_to_shell(app);
+    playback::play_for(app, Audience::Viewer);
     podlab_app::background::use_threads(crate::lab::threads::spawn);
     progress_line::watch()?;
     signals::catch()?;

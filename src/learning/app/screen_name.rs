@@ -9,10 +9,12 @@ pub enum ScreenName {
     Roster,
     Lesson,
     Tasks,
-    /// In `dashboard`, as are the next four.
+    /// In `dashboard`, as are the next six.
     Dashboard,
     Timeline,
+    Results,
     Prevent,
+    Source,
     Views,
     Inspector,
     Topology,
@@ -63,14 +65,16 @@ pub enum ScreenName {
 }
 
 impl ScreenName {
-    pub const ALL: [Self; 51] = [
+    pub const ALL: [Self; 53] = [
         Self::Home,
         Self::Roster,
         Self::Lesson,
         Self::Tasks,
         Self::Dashboard,
         Self::Timeline,
+        Self::Results,
         Self::Prevent,
+        Self::Source,
         Self::Views,
         Self::Inspector,
         Self::Topology,
@@ -126,7 +130,15 @@ impl ScreenName {
     /// Whether it is a tab of the dashboard on which its keys act at once.
     #[must_use]
     pub fn is_dashboard_tab(self) -> bool {
-        matches!(self, Self::Dashboard | Self::Timeline | Self::Prevent | Self::Views)
+        matches!(
+            self,
+            Self::Dashboard
+                | Self::Timeline
+                | Self::Results
+                | Self::Prevent
+                | Self::Source
+                | Self::Views
+        )
     }
 
     /// Whether it is a box with a list, from which one entry is chosen.

@@ -13,9 +13,11 @@ pub enum Tab {
     Cluster,
     Requests,
     Messages,
-    /// These four are the dashboard's.
+    /// The rest are the dashboard's.
     Timeline,
+    Results,
     Prevent,
+    Source,
     Events,
     More,
 }
@@ -31,6 +33,8 @@ impl Tab {
             Self::Messages => "view-trace",
             Self::Timeline => "dashboard-tab-timeline",
             Self::Prevent => "dashboard-tab-prevent",
+            Self::Results => "playback-tab-results",
+            Self::Source => "playback-tab-source",
             Self::Events => "dashboard-tab-events",
             Self::More => "dashboard-tab-more",
         }

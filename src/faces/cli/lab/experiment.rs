@@ -360,11 +360,19 @@ fn write_command_heading(
     page.out.heading(cut(&format!("$  {title}"), page.columns, page.symbols.ellipsis()))
 }
 
+fn write_say(programme: &Programme, item: &Item, page: &mut Page<'_, '_>) -> io::Result<()> {
+    let Some(say) = results::say(page.locale, programme, item) else { return Ok(()) };
+    let text = format!("{} {say}", results::clock(item));
+    page.paragraph("", &[Sentence::new(text, Meaning::Accent)])?;
+    page.gap()
+}
+
 fn write_headline(
     programme: &Programme,
     entry: &Entry<'_>,
     page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
+    write_say(programme, entry.item, page)?;
     let Entry { number: Some(number), item } = *entry else { return Ok(()) };
     let (locale, head) = (page.locale, format!("{number}  "));
     let title = format!("{head}{}", results::title_with_target(locale, programme, item));
@@ -391,6 +399,7 @@ fn write_headings(
     page: &mut Page<'_, '_>,
 ) -> io::Result<()> {
     for Entry { number, item } in &section.entries {
+        write_say(programme, item, page)?;
         let Some(number) = number else { continue };
         let title = format!("{number} {}", results::title(page.locale, programme, item));
         page.out.heading(cut(&title, page.columns, page.symbols.ellipsis()))?;

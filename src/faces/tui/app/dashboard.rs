@@ -20,7 +20,7 @@ use podlab_model::ObjectKey;
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{class_sync, default_action, keyboard, lab, long_output, shell, views};
+use super::{class_sync, default_action, keyboard, lab, long_output, playback, shell, views};
 use crate::screen::dashboard::{Inspector, item_of};
 use crate::screen::lab::FailureList;
 use crate::screen::menu::Menu;
@@ -48,7 +48,7 @@ pub(super) fn settle(ui: &mut Ui) {
     // The web app shows the variants beside the chart of an experiment.
     let shows_chart = ui.preferences.page.is_some() && ui.stack.view() == View::Load;
     if let Some(active) =
-        ui.active.as_mut().filter(|_| shows_chart || ui.stack.contains(ScreenName::Prevent))
+        ui.active.as_mut().filter(|_| shows_chart || ui.stack.contains(ScreenName::Results))
     {
         active.with_fixes(|fixes, lab, session| fixes.ask_for_variants(lab, session, &ui.locale));
     }
@@ -199,6 +199,7 @@ pub(crate) fn execute(ui: &mut Ui, command: Command) {
             None => ui.notifier.show(ui.locale.text("dashboard-no-earlier-event"), Meaning::Accent),
         },
         Command::NextEvent => go_to_next_event(ui),
+        Command::ToggleFasterWaits => playback::toggle_faster_waits(ui),
         Command::Save => {
             let lab = ui.active.as_ref().map(|active| &active.view().lab);
             let is_unchanged = lab
@@ -224,7 +225,7 @@ pub(crate) fn select(ui: &mut Ui, key: &ObjectKey) {
     ui.in_session(|active| active.view_mut().dashboard.selection = selection);
 }
 
-fn with_scene<R>(ui: &Ui, read: impl FnOnce(&Scene<'_>) -> R) -> Option<R> {
+pub(super) fn with_scene<R>(ui: &Ui, read: impl FnOnce(&Scene<'_>) -> R) -> Option<R> {
     Scene::of(&ui.context_in(ui.area, ScreenName::Dashboard)).as_ref().map(read)
 }
 

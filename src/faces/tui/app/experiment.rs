@@ -108,7 +108,8 @@ pub(super) fn settle(ui: &mut Ui) {
         }
     }
 
-    if active.view_mut().lab.take_ending() && is_experiment(active.session.scenario()) {
+    let has_ended = active.with_lab(|lab, session| lab.take_ending(session));
+    if has_ended && is_experiment(active.session.scenario()) {
         let (lab, is_busy) = (&active.view().lab, active.has_full_screen_program());
         let is_reading = lab.live.last_failure().is_some()
             || lab.chosen_row.is_some()

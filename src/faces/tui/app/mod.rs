@@ -68,6 +68,7 @@ mod no_suggestion;
 mod notifier;
 mod page;
 mod pages;
+pub mod playback;
 pub(crate) mod reference;
 mod resize;
 pub mod saved_file;

@@ -73,6 +73,9 @@ fn wording(id: &'static str, is_in_view: bool) -> &'static str {
 }
 
 pub(super) fn change_time(ui: &mut Ui, command: &TimeCommand) {
+    if *command == TimeCommand::TogglePause && super::playback::take_pause_key(ui) {
+        return;
+    }
     let front = ui.stack.front().name();
     let is_in_view = ui.preferences.page.is_none()
         && front != ScreenName::Prompt

@@ -392,6 +392,7 @@ impl Ui {
         keyboard::settle(self);
         super::reference::settle(self);
         super::lab::settle(self);
+        super::playback::settle(self);
         super::experiment::settle(self);
         super::views::settle(self);
         shell::settle(self);

@@ -11,7 +11,9 @@ use podlab_app::tab::Tab;
 use super::screen_stack::LESSON_DEPTH;
 use super::task_hosts;
 use super::ui::Ui;
-use crate::screen::dashboard::{PreventScreen, TimelineScreen, ViewsScreen};
+use crate::screen::dashboard::{
+    PreventScreen, ResultsScreen, SourceScreen, TimelineScreen, ViewsScreen,
+};
 use crate::screen::topology::Topology;
 use crate::screen::{Cover, panes};
 use crate::widget::top_bar::{Current, Header};
@@ -33,6 +35,8 @@ pub(super) fn header(ui: &Ui) -> Header {
         }
         Some((ScreenName::Timeline, _)) => Current::Tab(Tab::Timeline),
         Some((ScreenName::Prevent, _)) => Current::Tab(Tab::Prevent),
+        Some((ScreenName::Results, _)) => Current::Tab(Tab::Results),
+        Some((ScreenName::Source, _)) => Current::Tab(Tab::Source),
         Some((ScreenName::Views, _)) => Current::Tab(Tab::More),
         Some((ScreenName::Events, _)) if tabs.contains(&Tab::Events) => Current::Tab(Tab::Events),
         Some((ScreenName::Topology, _)) => Current::Tab(Tab::Cluster),
@@ -63,9 +67,12 @@ pub(super) fn show(ui: &mut Ui, tab: Tab) {
         Tab::Cluster | Tab::Hall => ui.show(View::Topology),
         Tab::Requests => ui.show(View::Load),
         Tab::Messages => ui.show(View::Trace),
-        Tab::Timeline | Tab::Prevent | Tab::More if !super::dashboard::is_shown(ui) => {}
+        Tab::Timeline | Tab::Results | Tab::Prevent | Tab::Source | Tab::More
+            if !super::dashboard::is_shown(ui) => {}
         Tab::Timeline => ui.stack.show_tab(TimelineScreen::default()),
         Tab::Prevent => ui.stack.show_tab(PreventScreen::default()),
+        Tab::Results => ui.stack.show_tab(ResultsScreen::default()),
+        Tab::Source => ui.stack.show_tab(SourceScreen::default()),
         Tab::Events => ui.show(View::Events),
         Tab::More => ui.stack.show_tab(ViewsScreen::default()),
     }

@@ -86,7 +86,9 @@ fn view_of(tab: Tab) -> View {
         Tab::Requests => View::Load,
         Tab::Messages => View::Trace,
         // Only the dashboard has these tabs, and the released screens never show it.
-        Tab::Timeline | Tab::Prevent | Tab::Events | Tab::More => View::Events,
+        Tab::Timeline | Tab::Results | Tab::Prevent | Tab::Source | Tab::Events | Tab::More => {
+            View::Events
+        }
     }
 }
 

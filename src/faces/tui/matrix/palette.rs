@@ -29,6 +29,8 @@ pub(crate) enum Tint {
     Yours,
     /// A part of a quota.
     Share,
+    /// A step of a scenario that waits for the user.
+    Narration,
 }
 
 fn colour(theme: Theme, rgb: u32, indexed: u8, sixteen: Option<Color>) -> Option<Color> {
@@ -69,6 +71,7 @@ impl Tint {
             Self::Disk => (0x3a3a40, 239),
             Self::Yours => (0x3d3163, 54),
             Self::Share => (0x2d5a8c, 24),
+            Self::Narration => (0x2e2548, 237),
         };
         Style { bg: colour(theme, rgb, indexed, None), ..Style::new() }
     }

@@ -6,6 +6,7 @@ use ratatui::style::Style;
 
 use podlab_app::action::Action;
 use podlab_app::locale::minutes_and_seconds;
+use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_engine::{SimDuration, SimTime};
@@ -90,7 +91,13 @@ fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
 }
 
 fn speed(context: &ScreenContext<'_>, session: &Session) -> String {
-    session.pace().to_string().replace('×', context.theme.pick("×", "x"))
+    let lab =
+        context.active.map(|active| &active.view().lab).filter(|lab| !lab.playback.keeps_speed);
+    let speed = match lab.and_then(|lab| lab.wait_speed(session)) {
+        Some(speed) => format!("{speed}×"),
+        None => session.pace().to_string(),
+    };
+    speed.replace('×', context.theme.pick("×", "x"))
 }
 
 fn state(context: &ScreenContext<'_>, session: &Session) -> (&'static str, &'static str, Meaning) {

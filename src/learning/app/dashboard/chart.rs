@@ -8,7 +8,7 @@ use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::problem::Problem;
 
-use super::history::History;
+use super::history::{History, HistoryRow};
 use super::scene::{Role, Scene};
 use super::status::Status;
 use crate::lab::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
@@ -91,8 +91,8 @@ pub(super) fn draw(
 ) -> TimeChart {
     let lanes = Vec::from_iter(ids.iter().map(|id| live_lane(scene, recording, *id)));
     let shown = history.rows.iter().filter(|row| period.contains(row.at) && !row.item.only_looks());
-    let marks =
-        Vec::from_iter(shown.map(|row| Mark { at: row.at, text: format!("#{}", row.number) }));
+    let mark = |row: &HistoryRow<'_>| Some(Mark { at: row.at, text: format!("#{}", row.number?) });
+    let marks = Vec::from_iter(shown.filter_map(mark));
     let zero = scene.active.session.cluster_arrived_at();
     let frame = LiveFrame {
         frame: Frame { period, zero, marks: &marks, columns },

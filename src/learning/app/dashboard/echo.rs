@@ -15,12 +15,18 @@ pub struct Echo {
 }
 
 impl Echo {
-    /// `None` before the first action.
+    /// `None` before the first action, and for a timeline's own commands, which its rows show.
     #[must_use]
     pub fn of(active: &ActiveSession) -> Option<Self> {
         let (session, live) = (&active.session, &active.view.lab.live);
-        let step = live.actions().filter_map(Item::step).rfind(|step| step.at <= session.now())?;
         let clean = |text: &str| printable(live.recording(), text);
+        let has_commands = |item: &&Item| item.step().is_some() || item.plan().is_some();
+        let begun = live.history().into_iter().filter(|item| live.time_of(item) <= session.now());
+        let item = begun.rev().find(|item| item.checked().is_none()).filter(has_commands)?;
+        let Some(step) = item.step() else {
+            let command = clean(&item.plan()?.causes().join("; "));
+            return Some(Self { command, output: Vec::new() });
+        };
 
         let printed = match step.kind {
             StepKind::Script { number, .. } => Script::output(session.cluster(), number),

@@ -3,11 +3,13 @@
 use podlab_lab::variants::Variants;
 use podlab_lab::{Comparison, Conclusion, Programme};
 use podlab_scenario::failure::Protection;
+use podlab_scenario::narration;
 use podlab_scenario::schedule::Deed;
 use podlab_session::Session;
 use podlab_session::past::Past;
 
 use super::duration;
+use super::narration::Narration;
 use super::scene::Scene;
 use crate::background::{Task, Work};
 use crate::lab::report::Sentence;
@@ -74,11 +76,12 @@ impl Fixes {
         let (VariantRuns::NotAsked, Some(played)) = (&self.variants, played) else { return };
 
         let start = Past::at_arrival(session);
-        let variants = Variants::new(
-            played,
-            start.cluster(),
-            variants::suggested(locale, played, start.cluster()),
-        );
+        // A narrated scenario brings its own fix, and podlab's would only distract from it.
+        let suggested = match narration::is_narrated(&played.scenario) {
+            true => Vec::new(),
+            false => variants::suggested(locale, played, start.cluster()),
+        };
+        let variants = Variants::new(played, start.cluster(), suggested);
         self.variants = match variants.columns.len() {
             1 => VariantRuns::Done(variants),
             _ => VariantRuns::Running(Task::start(variants)),
@@ -197,6 +200,9 @@ pub fn hint(scene: &Scene<'_>) -> Option<(String, Meaning)> {
     }
 
     let timeline = scene.active.view.lab.programme().filter(|it| !it.items.is_empty())?;
+    if Narration::of(scene).is_some() {
+        return None;
+    }
     if let Some(text) = next_entry(scene, timeline) {
         return Some((text, Meaning::Accent));
     }

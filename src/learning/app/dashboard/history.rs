@@ -3,28 +3,35 @@
 //! It is in the past tense, and says nothing about the present. [The status](super::status) does.
 
 use podlab_engine::SimTime;
-use podlab_lab::recording::Requests;
+use podlab_lab::recording::{Fact, Requests};
 use podlab_lab::{HarmKind, Item, Standing, Step, Unmeasured};
-use podlab_scenario::failure::{Plan, Purpose};
+use podlab_scenario::failure::{self, Break, Failure, Plan, Purpose};
 use podlab_scenario::fault_syntax;
 use podlab_scenario::schedule::Deed;
 
 use super::scene::Scene;
 use crate::lab::report::Sentence;
-use crate::lab::{headline, results, runs, words};
+use crate::lab::{headline, playback, results, runs, words};
 use crate::locale::{LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
+
+/// Of the entries that follow a step, only the last are shown with it.
+const FOLLOWERS_MAX: usize = 3;
+/// Of a container's log, only the last lines belong to a result.
+const LOG_LINES_MAX: usize = 3;
 
 pub struct History<'a> {
     /// Oldest first, with the entries of the timeline that are still to come.
     pub rows: Vec<HistoryRow<'a>>,
     /// The requests of the whole recording, up to the viewed instant.
     pub total: Requests,
+    pub is_narrated: bool,
 }
 
 pub struct HistoryRow<'a> {
-    /// From 1.
-    pub number: usize,
+    pub index: usize,
+    /// From 1. In a narrated scenario, an entry without `say` has none: it belongs to the step before it.
+    pub number: Option<usize>,
     pub at: SimTime,
     pub item: &'a Item,
     /// At the viewed instant.
@@ -57,6 +64,18 @@ impl<'a> History<'a> {
             !scene.is_secret() && (item.step().is_none() || live.time_of(item) <= now)
         });
 
+        // The steps keep their numbers whatever the user does in between.
+        let timeline = scene.active.view.lab.programme();
+        let steps = timeline.map(playback::steps).unwrap_or_default();
+        let mut numbers = steps.len() + 1..;
+        let mut number_of = |item: &Item| match timeline {
+            Some(timeline) if !steps.is_empty() && item.step().is_none() => {
+                let own = steps.iter().find(|step| std::ptr::eq(&timeline.items[step.item], item));
+                own.map(|step| step.number)
+            }
+            _ => numbers.next(),
+        };
+
         let row = |(index, item): (usize, &&'a Item)| {
             let (item, at) = (*item, live.time_of(item));
             let standing = match item.standing() {
@@ -81,13 +100,17 @@ impl<'a> History<'a> {
                 }
                 (_, own) => own,
             };
-            HistoryRow { number: index + 1, at, item, standing, impact }
+            HistoryRow { index, number: number_of(item), at, item, standing, impact }
         };
 
         let total = scene
             .recording()
             .map(|recording| recording.requests_in(scene.period_since(recording.from)));
-        Self { rows: items.iter().enumerate().map(row).collect(), total: total.unwrap_or_default() }
+        Self {
+            rows: items.iter().enumerate().map(row).collect(),
+            total: total.unwrap_or_default(),
+            is_narrated: !steps.is_empty(),
+        }
     }
 
     /// The last row that has begun.
@@ -109,6 +132,24 @@ impl<'a> History<'a> {
         let has_failed = latest.item.verdicts().iter().any(|verdict| !verdict.is_met());
         let acted = || begun().rfind(|row| !row.item.only_looks()).filter(|_| !has_failed);
         repaired.or_else(acted).or(Some(latest))
+    }
+
+    /// The featured row. For an entry of a timeline, also the commands and checks that came after it.
+    #[must_use]
+    pub fn latest_step(&self) -> Vec<&HistoryRow<'a>> {
+        let (Some(featured), Some(latest)) = (self.featured(), self.latest()) else {
+            return Vec::new();
+        };
+        if latest.item.step().is_some() {
+            return vec![featured];
+        }
+
+        let begun = &self.rows[..=latest.index];
+        let step = begun.iter().rposition(|row| row.number.is_some()).filter(|_| self.is_narrated);
+        let first = step.unwrap_or(featured.index);
+        let later = &begun[first + 1..];
+        let last = &later[later.len().saturating_sub(FOLLOWERS_MAX)..];
+        [&begun[first]].into_iter().chain(last).collect()
     }
 
     /// `33 of 451 requests failed in total`; `None` without any request.
@@ -152,14 +193,21 @@ impl HistoryRow<'_> {
         self.standing != Standing::Coming
     }
 
+    /// Whether it is an entry of a timeline that is no longer in effect.
+    #[must_use]
+    pub fn is_finished_entry(&self) -> bool {
+        self.item.step().is_none()
+            && matches!(self.standing, Standing::Finished | Standing::Repaired)
+    }
+
     /// `#2 0:14`
     #[must_use]
     pub fn label(&self, scene: &Scene<'_>) -> String {
-        format!(
-            "#{} {}",
-            self.number,
-            minutes_and_seconds(self.at.since(scene.active.session.cluster_arrived_at()))
-        )
+        let time = minutes_and_seconds(self.at.since(scene.active.session.cluster_arrived_at()));
+        match self.number {
+            Some(number) => format!("#{number} {time}"),
+            None => time,
+        }
     }
 
     /// What was done, such as `wrong selector: web`.
@@ -182,6 +230,12 @@ impl HistoryRow<'_> {
             }
             (None, Some(_), Deed::Change(commands)) => commands.join("; "),
             (None, Some(step), _) => step.failure().unwrap_or_default().to_owned(),
+            (None, None, Deed::Break(Break { failure, target: Some(target), .. }))
+                if let Ok(failure) = failure::find(scene.active.session.scenario(), failure) =>
+            {
+                let action = action_of(scene, failure);
+                context.sentence("history-action", &[("action", &action), ("name", target)])
+            }
             (None, None, _) => match scene.active.view.lab.timeline() {
                 Some(timeline) => results::title(context.locale, timeline, item),
                 None => String::new(),
@@ -204,7 +258,9 @@ impl HistoryRow<'_> {
             Standing::Coming => say("history-coming", Meaning::Muted),
             Standing::Refused => say("history-refused", Meaning::Bad),
             _ if self.item.is_over() && verdicts.iter().any(|verdict| !verdict.is_met()) => {
-                say("history-unmet", Meaning::Bad)
+                let id =
+                    if self.is_disturbed(scene) { "history-disturbed" } else { "history-unmet" };
+                say(id, Meaning::Bad)
             }
             Standing::Running => say("history-running", Meaning::Busy),
             Standing::Active => say("history-active", Meaning::Bad),
@@ -288,8 +344,57 @@ impl HistoryRow<'_> {
                 item.verdicts().iter().map(|verdict| results::verdict_sentence(locale, verdict)),
             );
         }
+        if item.is_over() && !item.verdicts().is_empty() && self.is_disturbed(scene) {
+            sentences.push(Sentence::new(locale.text("playback-disturbed"), Meaning::Warning));
+        }
         sentences.iter_mut().for_each(|sentence| sentence.text = scene.printable(&sentence.text));
         sentences
+    }
+
+    /// Whether it is an entry of a timeline, and the user has changed the cluster before its end.
+    fn is_disturbed(&self, scene: &Scene<'_>) -> bool {
+        let account = self.item.account();
+        let recovered_at =
+            account.map(|own| own.outcome.recovered_after.map(|span| own.began_at + span));
+        let end = recovered_at.unwrap_or(Some(self.at)).unwrap_or(scene.now());
+        self.item.step().is_none() && scene.steps().any(|step| step.at <= end)
+    }
+
+    /// What an entry's commands have printed, the values of its check, or its container's last words.
+    #[must_use]
+    pub fn output(&self, scene: &Scene<'_>) -> Vec<String> {
+        let item = self.item;
+        let mut lines = Vec::new();
+        for command in item.commands.iter().filter(|command| command.seen_at <= scene.now()) {
+            lines.extend(command.output.lines().map(str::to_owned));
+        }
+        let has_ended = item.commands.last().is_some_and(|command| command.exit_code.is_some());
+        if item.only_looks()
+            && has_ended
+            && item.commands.iter().all(|own| own.output.trim().is_empty())
+        {
+            lines.push(scene.context.text("playback-no-output"));
+        }
+
+        // The result of a check that fails has its values already.
+        let checked = item.checked().filter(|checked| checked.holds);
+        lines.extend(checked.into_iter().flat_map(|checked| checked.values.clone()));
+
+        let facts = item.account().filter(|_| item.step().is_none() && item.plan().is_some());
+        let facts = facts.into_iter().flat_map(|account| &account.lines);
+        let logged =
+            facts.filter(|line| line.at <= scene.now()).filter_map(|line| match &line.fact {
+                Fact::Logged { line } | Fact::LastWords { line } => Some(line),
+                _ => None,
+            });
+        let logged = Vec::from_iter(logged);
+        let last = &logged[logged.len().saturating_sub(LOG_LINES_MAX)..];
+        lines.extend(
+            last.iter().map(|line| scene.context.sentence("playback-log", &[("line", line)])),
+        );
+
+        lines.retain(|line| !line.trim().is_empty());
+        lines.iter().map(|line| scene.printable(line)).collect()
     }
 
     /// Its number, what was done, and its result.
@@ -332,13 +437,17 @@ fn repaired_plan<'a>(scene: &Scene<'a>, step: &Step) -> Option<&'a Plan> {
     })
 }
 
-fn title_of(scene: &Scene<'_>, plan: &Plan) -> String {
-    let (context, id) = (&scene.context, format!("dashboard-action-{}", plan.failure.name));
-    let action = if context.locale.has(&id) {
+fn action_of(scene: &Scene<'_>, failure: &Failure) -> String {
+    let (context, id) = (&scene.context, format!("dashboard-action-{}", failure.name));
+    if context.locale.has(&id) {
         context.text(&id)
     } else {
-        words::title(context.locale, &plan.failure).to_owned()
-    };
+        words::title(context.locale, failure).to_owned()
+    }
+}
+
+fn title_of(scene: &Scene<'_>, plan: &Plan) -> String {
+    let (context, action) = (&scene.context, action_of(scene, &plan.failure));
     let target = match plan.single_pod() {
         Some(pod) => scene.pod_name(&pod, plan.target.as_ref().unwrap_or(&pod)),
         None => {

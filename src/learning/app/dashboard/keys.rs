@@ -1,11 +1,16 @@
 //! The keys that act at once while the dashboard has the focus. After `?`, the keys of lessons
 //! work too; those are in the [keymap](crate::keymap).
 
+use podlab_lab::Programme;
+
 use super::Command;
+use super::narration::Narration;
+use super::scene::Scene;
 use crate::action::Action;
 use crate::context::Context;
 use crate::guidance::keys::{Group, Key};
 use crate::key::{KeyCode, KeyEvent};
+use crate::lab::draft;
 use crate::screen_name::ScreenName;
 use crate::target::Target;
 
@@ -30,14 +35,15 @@ pub fn of_sign(screen: ScreenName, sign: char) -> Option<Action> {
     let sign = as_on_english_keyboard(sign);
     let command = match sign {
         ' ' => return Some(Action::TogglePause),
-        // The fixes have numbers there.
-        '1'..='8' if screen == ScreenName::Prevent => {
+        // The fixes and the offers have numbers there.
+        '1'..='8' if matches!(screen, ScreenName::Prevent | ScreenName::Results) => {
             return Some(Action::Answer(sign.to_digit(10)? as usize - 1));
         }
         '1'..='4' => Command::Numbered(sign.to_digit(10)? as usize),
         '+' | '=' => Command::Scale { is_up: true },
         '-' => Command::Scale { is_up: false },
         '0' => Command::Repair,
+        '8' => Command::ToggleFasterWaits,
         '9' => Command::Fix,
         '/' => Command::Search,
         '<' => Command::PreviousEvent,
@@ -88,6 +94,8 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let is_past = session.is_some_and(|session| session.is_in_the_past());
     let is_paused = session.is_some_and(|session| session.pace().is_paused());
     let has_failure = context.active.is_some_and(|active| active.view.lab.plan().is_some());
+    let timeline = context.active.and_then(|active| active.view.lab.programme());
+    let has_ended = timeline.is_some_and(Programme::is_over);
     let back = Key::new("esc", "dashboard-key-cluster", Some(Target::Key(Action::Back)));
 
     let mut keys = match screen {
@@ -110,6 +118,16 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
             plain(up_down, "dashboard-key-choose"),
             command("9", "dashboard-key-fix", Command::Fix),
         ],
+        ScreenName::Results if !has_ended => vec![back],
+        ScreenName::Results => vec![
+            back,
+            plain(up_down, "dashboard-key-select"),
+            plain("enter", "playback-key-return"),
+        ],
+        ScreenName::Source if draft::is_editable(context) => {
+            vec![back, plain(up_down, "dashboard-key-scroll"), plain("enter", "key-edit")]
+        }
+        ScreenName::Source => vec![back, plain(up_down, "dashboard-key-scroll")],
         ScreenName::Views => {
             vec![back, plain(up_down, "dashboard-key-choose"), plain("enter", "key-open")]
         }
@@ -129,8 +147,12 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
         (false, true) => "key-resume",
         (false, false) => "key-pause",
     };
+    let narration = timeline.and_then(|_| Narration::of(&Scene::of(context)?));
+    match narration.filter(Narration::is_waiting).and_then(|own| own.clock.offer()) {
+        Some(offer) => keys.insert(0, key("space", offer, Action::TogglePause)),
+        None => keys.push(key("space", pause, Action::TogglePause)),
+    }
     keys.extend([
-        key("space", pause, Action::TogglePause),
         Key::new("tab", "dashboard-key-view", Some(Target::Key(Action::NextPane))),
         key("ctrl-z", "key-undo", Action::Undo),
     ]);

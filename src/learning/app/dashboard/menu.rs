@@ -6,9 +6,11 @@ use super::Command;
 use super::scene::Scene;
 use crate::action::{Action, View};
 use crate::context::Context;
+use crate::guidance::tabs;
 use crate::lab::list::Choice;
 use crate::lab::{assumptions, draft, history_pane, overview};
 use crate::state::active_session::ActiveSession;
+use crate::tab::Tab;
 
 pub(crate) struct Entry {
     pub(crate) label: String,
@@ -20,13 +22,17 @@ pub(crate) fn of_views(context: &Context<'_>) -> Vec<Entry> {
         label: view_label(context, view),
         choice: Choice::Action(Action::View(view)),
     };
-    views().chain([View::Route, View::Users]).map(entry).collect()
+    views(context).chain([View::Route, View::Users]).map(entry).collect()
 }
 
 /// The views that the More tab lists. None of them changes the cluster when enter is pressed.
-pub fn views() -> impl Iterator<Item = View> {
-    let is_listed = |view: &View| {
-        !matches!(view, View::Lesson | View::Topology | View::Events | View::Route | View::Users)
+pub fn views(context: &Context<'_>) -> impl Iterator<Item = View> + use<> {
+    // In a scenario, Source has the place of the Events tab.
+    let has_source = tabs::offered(context, false).contains(&Tab::Source);
+    let is_listed = move |view: &View| match view {
+        View::Lesson | View::Topology | View::Route | View::Users => false,
+        View::Events => has_source,
+        _ => true,
     };
     View::all().filter(is_listed)
 }

@@ -16,6 +16,7 @@
 //! | [`chart`] [`timeline`] | the lanes of a problem or an action; the events of the whole session |
 //! | [`actions`] `scaling` [`repair`] | what the keys `1` to `4`, `+`, `-` and `0` do to the selection |
 //! | [`fixes`] [`prevent`] | the fix that `9` tries; all tested fixes side by side |
+//! | [`narration`] [`ending`] | what a scenario says at each step; its results |
 //! | [`keys`] | which key stands for which [`Command`], and the keys that the footer and the help offer |
 //! | [`panel`] [`echo`] | the name, the key facts and the log of the selection; the command behind an action |
 //! | [`objects`] | the objects that can be selected, by name |
@@ -25,10 +26,12 @@ pub mod actions;
 mod cache;
 pub mod chart;
 pub mod echo;
+pub mod ending;
 pub mod fixes;
 pub mod history;
 pub mod keys;
 pub mod menu;
+pub mod narration;
 pub mod objects;
 pub mod panel;
 pub mod prevent;
@@ -64,6 +67,8 @@ pub enum Command {
     ShowRow(usize),
     PreviousEvent,
     NextEvent,
+    /// Switch the faster waits of a narrated scenario off or on.
+    ToggleFasterWaits,
     Save,
     /// Ask whether to quit or to go home.
     Leave,
@@ -74,6 +79,7 @@ pub enum Command {
 pub struct Dashboard {
     /// `None` until the user selects something or acts.
     pub selection: Option<Selection>,
+    pub follower: narration::Follower,
     pub fixes: fixes::Fixes,
     picture: cache::Memo<scene::PictureKey, podlab_picture::Picture>,
     status: cache::Cache<Option<String>, status::Status>,

@@ -1,95 +1,26 @@
-//! The Prevent tab: the same failure with each fix, the user's earlier runs, and the variants in
-//! the file of an experiment.
+//! The Prevent tab: the same failure with each fix, and the user's earlier runs.
 
-use podlab_lab::{Comparison, Programme};
+use podlab_lab::Comparison;
 use podlab_scenario::failure::{Change, Plan};
 
 use super::scene::Scene;
 use crate::context::Context;
 use crate::lab::chart::Chart;
 use crate::lab::dial::{Dial, Reading};
-use crate::lab::pane::LabBlock;
-use crate::lab::report::Sentence;
-use crate::lab::table::Table;
-use crate::lab::{closing, draft, fix_tests, results, runs, variants, words};
+use crate::lab::pane::{LabBlock, Pane};
+use crate::lab::{fix_tests, runs, words};
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 
-#[derive(Default)]
-pub struct Prevent {
-    pub title: String,
-    /// About the user's latest failure.
-    pub blocks: Vec<LabBlock>,
-    /// About the timeline of an experiment.
-    pub tables: Vec<Table>,
-    pub notes: Vec<Sentence>,
-    /// The YAML that the last note refers to.
-    pub listing: Vec<String>,
-}
-
-impl Prevent {
-    #[must_use]
-    pub fn of(scene: &Scene<'_>) -> Self {
-        let title = match scene.active.view.lab.plan() {
-            Some(plan) => words::title(scene.context.locale, &plan.failure).to_owned(),
-            None => scene.context.text("dashboard-tab-prevent"),
-        };
-        let mut prevent = Self { title, blocks: of_failure(scene), ..Self::default() };
-        prevent.add_experiment(scene);
-        if prevent.blocks.is_empty() && prevent.tables.is_empty() && prevent.notes.is_empty() {
-            prevent
-                .blocks
-                .push(LabBlock::say(scene.context.text("dashboard-prevent-empty"), Meaning::Muted));
-        }
-        prevent
-    }
-
-    /// The result of a whole timeline.
-    pub(crate) fn conclusion(scene: &Scene<'_>, played: &Programme) -> Vec<Sentence> {
-        let mut sentences = results::headline(scene.context.locale, played);
-        if may_be_luck(scene.active, played) {
-            sentences
-                .push(Sentence::new(scene.context.text("experiment-is-one-run"), Meaning::Muted));
-        }
-        sentences
-    }
-
-    fn add_experiment(&mut self, scene: &Scene<'_>) {
-        let (locale, view) = (scene.context.locale, &scene.active.view);
-        let Some(played) = view.lab.programme().filter(|it| !it.items.is_empty()) else { return };
-        let note = |id| Sentence::new(locale.text(id), Meaning::Muted);
-        if !played.is_over() {
-            return self.notes.push(note("dashboard-prevent-after-timeline"));
-        }
-
-        self.notes.extend(Self::conclusion(scene, played));
-        self.notes.extend(results::ending(locale, played));
-
-        for item in
-            played.items.iter().filter(|item| item.checked().is_some_and(|checked| !checked.holds))
-        {
-            self.notes.extend(results::report(locale, played, item).result);
-        }
-
-        if let Some(before) = &view.lab.draft.last_run {
-            let set_up = |id, run| variants::SetUp { name: locale.text(id), runs: vec![run] };
-            let runs = [set_up("lanes-last-run", &**before), set_up("lanes-this-run", played)];
-            self.tables.push(variants::table_of_totals(locale, &runs));
-        }
-
-        if let Some(compared) = view.dashboard.fixes.compared(locale, played) {
-            self.tables.extend(compared.table);
-            self.notes.extend(compared.notes);
-            self.listing = compared.listing;
-        }
-        self.tables.extend(closing::table(played, locale));
-    }
-}
-
-/// Whether an edited experiment has lost nothing in the one run that the app plays of it.
-pub(crate) fn may_be_luck(active: &ActiveSession, programme: &Programme) -> bool {
-    let requests = programme.recording().requests_in(programme.recording().period());
-    requests.sent > 0 && requests.lost == 0 && draft::written(&active.session).is_some()
+#[must_use]
+pub fn pane(scene: &Scene<'_>) -> Pane {
+    let context = &scene.context;
+    let Some(plan) = scene.active.view.lab.plan() else {
+        let blocks = vec![LabBlock::say(context.text("dashboard-prevent-empty"), Meaning::Muted)];
+        return Pane { title: context.text("dashboard-tab-prevent"), blocks, ..Pane::default() };
+    };
+    let title = words::title(context.locale, &plan.failure).to_owned();
+    Pane { title, blocks: of_failure(scene), ..Pane::default() }
 }
 
 /// The user's runs of the latest failure side by side, and then its tested fixes.

@@ -11,11 +11,21 @@ use crate::tab::Tab;
 
 /// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
 pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
-    if context.active.is_some_and(crate::dashboard::is_shown) {
-        let hall = context.hall().map(|_| Tab::Hall);
-        let others = [Tab::Cluster, Tab::Timeline, Tab::Prevent, Tab::Events, Tab::More];
-        // The hall uses the tab key for its layers, so it comes last.
-        return others.into_iter().chain(hall).collect();
+    if let Some(active) = context.active.filter(|active| crate::dashboard::is_shown(active)) {
+        let lab = &active.view.lab;
+        let has_steps = lab.programme().is_some_and(|timeline| !timeline.items.is_empty());
+        let all = [
+            (Tab::Cluster, true),
+            (Tab::Timeline, true),
+            (Tab::Results, has_steps),
+            (Tab::Prevent, !has_steps || lab.plan().is_some()),
+            (Tab::Source, has_steps),
+            (Tab::Events, !has_steps),
+            (Tab::More, true),
+            // The hall uses the tab key for its layers, so it comes last.
+            (Tab::Hall, context.hall().is_some()),
+        ];
+        return all.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect();
     }
 
     let has_cluster = is_offered(context, View::Topology, 2);

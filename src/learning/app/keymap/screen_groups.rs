@@ -59,7 +59,9 @@ pub(super) const FRONT: &[S] = &[
 pub(super) const BASES: &[S] = &[
     S::Dashboard,
     S::Timeline,
+    S::Results,
     S::Prevent,
+    S::Source,
     S::Views,
     S::Lesson,
     S::Tasks,

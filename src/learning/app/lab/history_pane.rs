@@ -2,12 +2,16 @@
 //! dashboard: the web app, scripted keys, and a lesson whose learner asks for it.
 
 use podlab_lab::Standing;
+use podlab_scenario::narration;
 
 use super::pane::{LabBlock, Offer, Pane, RowLook};
-use super::{board, draft, overview};
+use super::playback::Audience;
+use super::{board, draft, overview, results};
 use crate::context::Context;
+use crate::dashboard::ending::verdict;
 use crate::dashboard::history::{History, HistoryRow};
-use crate::dashboard::prevent::{self, Prevent};
+use crate::dashboard::narration::{Clock, Narration, Position};
+use crate::dashboard::prevent;
 use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
 use crate::guidance::ending;
@@ -41,20 +45,37 @@ pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
         Some(programme) => context.read(&programme.scenario.spec().title).to_owned(),
         None => context.text("history-title"),
     };
-    let blocks = Scene::of(context).map_or_else(Vec::new, |scene| blocks(&scene));
-    Pane { title, blocks, offers: offers(context, active), ..Pane::default() }
+    let mut pane = Pane { title, offers: offers(context, active), ..Pane::default() };
+    if let Some(scene) = Scene::of(context) {
+        pane.blocks = blocks(&scene);
+        if let Some(narration) = Narration::of(&scene) {
+            pane.details = of_narration(narration);
+            pane.marked.extend(Position::of(active).and_then(|position| position.target(&scene)));
+        }
+    }
+    pane
+}
+
+fn of_narration(narration: Narration) -> Vec<LabBlock> {
+    let mut blocks = vec![
+        LabBlock::say(narration.heading, Meaning::Accent),
+        LabBlock::say(narration.say, Meaning::Text),
+    ];
+    blocks.extend(narration.source.map(|source| LabBlock::Remark { text: source.yaml }));
+    blocks
 }
 
 /// The index of the row whose result is shown. At the end of an experiment, all are folded.
 #[must_use]
 pub fn chosen(scene: &Scene<'_>, history: &History<'_>) -> Option<usize> {
     let lab = &scene.active.view.lab;
-    let featured = history.featured()?;
-    let has_ended =
-        featured.item.step().is_none() && lab.programme().is_some_and(|it| it.is_over());
+    let featured = *history.latest_step().first()?;
+    let has_ended = featured.item.step().is_none()
+        && lab.programme().is_some_and(|it| it.is_over())
+        && !lab.playback.is_before_ending(&scene.active.session);
     lab.chosen_row
         .filter(|index| *index < history.rows.len())
-        .or((!has_ended).then_some(featured.number - 1))
+        .or((!has_ended).then_some(featured.index))
 }
 
 fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
@@ -72,9 +93,14 @@ fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
         }
     }
 
+    // The commands and checks that follow the latest step are part of its result.
+    let followers = history.latest_step().split_off(usize::from(history.latest().is_some()));
+    let shows_followers = chosen.is_some() && lab.chosen_row.is_none();
     for (index, row) in history.rows.iter().enumerate() {
         blocks.push(block(scene, row, chosen == Some(index)));
-        if chosen == Some(index) {
+        if chosen == Some(index)
+            || shows_followers && followers.iter().any(|own| own.index == index)
+        {
             blocks.extend(details(scene, row));
         }
     }
@@ -93,7 +119,12 @@ fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
         blocks.extend(prevent::of_failure(scene));
     }
     if let Some(played) = lab.programme().filter(|played| played.is_over() && chosen.is_none()) {
-        blocks.push(LabBlock::Paragraph { sentences: Prevent::conclusion(scene, played) });
+        blocks.push(LabBlock::Paragraph { sentences: verdict(scene, played) });
+        let takeaways = results::takeaways(context.locale, played);
+        if !takeaways.is_empty() {
+            blocks.push(LabBlock::say(context.text("playback-takeaways"), Meaning::Accent));
+        }
+        blocks.extend(takeaways.into_iter().map(|text| LabBlock::say(text, Meaning::Text)));
     }
     blocks
 }
@@ -101,7 +132,9 @@ fn blocks(scene: &Scene<'_>) -> Vec<LabBlock> {
 /// The result of a row. The web app has no other place to say what a failure did, so it comes first there.
 fn details(scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<LabBlock> {
     let mut blocks = Vec::new();
-    let plan = row.item.plan().filter(|_| scene.context.is_on_page());
+    let timeline = scene.active.view.lab.programme().filter(|_| row.item.step().is_none());
+    let is_narrated = timeline.is_some_and(|own| narration::is_narrated(&own.scenario));
+    let plan = row.item.plan().filter(|_| scene.context.is_on_page() && !is_narrated);
     if let Some((plan, recording)) = plan.zip(scene.active.view.lab.live.recording()) {
         let say = plan.fill(scene.context.read(&plan.failure.say));
         let commands =
@@ -112,6 +145,8 @@ fn details(scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<LabBlock> {
 
     let sentences = row.result(scene);
     blocks.extend((!sentences.is_empty()).then_some(LabBlock::Paragraph { sentences }));
+    let output = row.output(scene);
+    blocks.extend((!output.is_empty()).then(|| LabBlock::Manifest { text: output.join("\n") }));
     blocks
 }
 
@@ -136,7 +171,7 @@ fn block(scene: &Scene<'_>, row: &HistoryRow<'_>, is_chosen: bool) -> LabBlock {
         _ => RowLook::Ended,
     };
     LabBlock::Row {
-        index: row.number - 1,
+        index: row.index,
         look,
         title: format!("{} {}", row.label(scene), row.title(scene)),
         detail: row.brief(scene),
@@ -148,6 +183,8 @@ fn block(scene: &Scene<'_>, row: &HistoryRow<'_>, is_chosen: bool) -> LabBlock {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnEnter {
     ReturnToPresent,
+    /// Ends a pause of the narration.
+    Continue(Clock),
     Skip,
     Apply,
     ReturnToStory,
@@ -161,9 +198,13 @@ pub fn on_enter(context: &Context<'_>, active: &ActiveSession) -> Option<OnEnter
         .chosen_protection()
         .is_some_and(|fix| fix.masters.is_none() || prevent::can_change_masters(context));
     let has_actions = lab.live.actions().next().is_some();
+    let is_attended = lab.programme().is_some() && lab.playback.audience != Audience::Script;
+    let narration = is_attended.then(|| Narration::of(&Scene::of(context)?)).flatten();
 
     if session.is_in_the_past() {
         Some(OnEnter::ReturnToPresent)
+    } else if let Some(narration) = narration.filter(Narration::is_waiting) {
+        narration.clock.offer().map(|_| OnEnter::Continue(narration.clock))
     } else if lab.is_repairing() {
         None
     } else if lab.programme().is_none()
@@ -195,6 +236,8 @@ fn offers(context: &Context<'_>, active: &ActiveSession) -> Vec<Offer> {
     let lab = &active.view.lab;
     let enter = on_enter(context, active).map(|effect| match effect {
         OnEnter::ReturnToPresent => "key-present",
+        OnEnter::Continue(Clock::BeforeEnding) => "playback-show-results",
+        OnEnter::Continue(_) => "playback-run-step",
         OnEnter::Skip => "key-lab-skip",
         OnEnter::Apply if lab.chosen_protection().is_some_and(|it| it.after.is_some()) => {
             "key-lab-apply"

@@ -12,7 +12,7 @@ use super::time_chart::{Frame, Mark, Piece, TimeChart};
 use super::variants::{Compared, SetUp, table_of_totals};
 use super::{closing, results};
 use crate::context::Context;
-use crate::dashboard::prevent::may_be_luck;
+use crate::dashboard::ending::may_be_luck;
 use crate::guidance::secrets::hides_results;
 use crate::state::preferences::Keyboard;
 use crate::symbols::Meaning;

@@ -36,6 +36,7 @@ pub mod list;
 pub mod overview;
 pub mod pane;
 pub mod plain;
+pub mod playback;
 mod repairs;
 pub mod report;
 pub mod report_file;

@@ -6,9 +6,10 @@ use podlab_scenario::catalog;
 use podlab_scenario::failure::Plan;
 
 use super::chart::Chart;
-use super::{board, results, runs};
+use super::{board, playback, results, runs};
 use crate::context::Context;
 use crate::dashboard::history::{History, HistoryRow};
+use crate::dashboard::narration;
 use crate::dashboard::scene::Scene;
 use crate::plain::block::Block;
 
@@ -17,6 +18,9 @@ pub struct PrintedHistory {
     has_greeted: bool,
     /// What has been printed of each row, by its time and its title.
     rows: SortedSet<(SimTime, String, Stage)>,
+    has_introduced: bool,
+    /// The numbers of the narrated steps whose text has been printed.
+    steps: SortedSet<usize>,
     has_ending: bool,
     /// What was printed last about an edit.
     edits: Option<String>,
@@ -64,8 +68,14 @@ impl PrintedHistory {
             Some(step) => is_lab || step.purpose().is_some(),
             None => lab.programme().is_some(),
         };
-        let mut blocks =
-            Vec::from_iter(rows.filter(is_told).flat_map(|row| self.of_row(&scene, row)));
+        let mut blocks = Vec::new();
+        if !std::mem::replace(&mut self.has_introduced, true) && history.is_narrated {
+            blocks.extend(narration::introduction(&scene).map(Block::Text));
+        }
+        for row in rows.filter(is_told) {
+            blocks.extend(self.of_step(&scene, row));
+            blocks.extend(self.of_row(&scene, row));
+        }
 
         if let Some(played) = lab.programme().filter(|played| played.is_over())
             && !std::mem::replace(&mut self.has_ending, true)
@@ -74,11 +84,32 @@ impl PrintedHistory {
                 .into_iter()
                 .chain(results::conclusion(context.locale, played));
             blocks.extend(end.map(|sentence| Block::Text(sentence.text)));
+            blocks.extend(results::takeaways(context.locale, played).into_iter().map(Block::Text));
         }
 
         let edits = runs::edits(context.locale, &lab.live, scene.cluster);
         let is_new = std::mem::replace(&mut self.edits, edits.clone()) != edits;
         blocks.extend(edits.filter(|_| is_new).map(Block::Text));
+        blocks
+    }
+
+    /// The text of a narrated step, once the clock has reached it.
+    fn of_step(&mut self, scene: &Scene<'_>, row: &HistoryRow<'_>) -> Vec<Block> {
+        let (context, lab) = (&scene.context, &scene.active.view.lab);
+        let Some(timeline) = lab.programme() else { return Vec::new() };
+        let steps = playback::steps(timeline);
+        let own = steps.iter().find(|step| row.number == Some(step.number));
+        let Some(step) = own.filter(|step| step.pause_at <= scene.now()) else { return Vec::new() };
+        if !self.steps.insert(step.number) {
+            return Vec::new();
+        }
+
+        let mut blocks =
+            vec![Block::Heading(narration::heading(context.locale, *step, steps.len()))];
+        blocks.extend(results::say(context.locale, timeline, row.item).map(Block::Text));
+        if step.is_due(scene.now()) && scene.active.session.pace().is_paused() {
+            blocks.push(Block::Text(context.text("playback-plain-paused")));
+        }
         blocks
     }
 
@@ -113,6 +144,8 @@ impl PrintedHistory {
                 blocks.extend(
                     row.result(scene).into_iter().map(|sentence| Block::Text(sentence.text)),
                 );
+                let output = row.output(scene);
+                blocks.extend((!output.is_empty()).then(|| Block::Code(output.join("\n"))));
                 let is_latest = live.last_failure().is_some_and(|last| std::ptr::eq(last, item));
                 blocks.extend(
                     item.plan()

@@ -1,12 +1,13 @@
 //! An entry of an experiment in words: its title, its account at the times of the file, and its row
 //! in the closing table.
 
+use podlab_classroom::handout::is_withheld;
 use podlab_lab::{
     Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict, Warning,
 };
 use podlab_scenario::goal::Doubt;
 use podlab_scenario::schedule::Deed;
-use podlab_scenario::{failure, fault_syntax};
+use podlab_scenario::{failure, fault_syntax, narration};
 
 use super::report::{Moment, Report, Sentence, earlier};
 use super::words::{self, time, whole_seconds};
@@ -56,6 +57,21 @@ pub fn title(locale: &Locale, programme: &Programme, item: &Item) -> String {
             if lines.next().is_some() { format!("{first} …") } else { first.to_owned() }
         }
     }
+}
+
+/// The entry's `say`. An entry that repeats says it only the first time.
+#[must_use]
+pub fn say(locale: &Locale, programme: &Programme, item: &Item) -> Option<String> {
+    let first = programme.items.iter().find(|other| other.cue.entry == item.cue.entry);
+    let entry = first.filter(|first| std::ptr::eq(*first, item))?.cue.entry;
+    narration::of_entry(&programme.scenario, entry, locale.language())
+}
+
+/// The first points of the debrief, unless a class withholds it.
+#[must_use]
+pub fn takeaways(locale: &Locale, programme: &Programme) -> Vec<String> {
+    let debrief = &programme.scenario.spec().debrief;
+    if is_withheld(debrief) { Vec::new() } else { narration::takeaways(locale.read(debrief)) }
 }
 
 /// The title, with the object that a named failure has hit.

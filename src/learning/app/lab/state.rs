@@ -19,6 +19,7 @@ use super::board::{BoardCommand, BoardView};
 use super::dial::Dial;
 use super::draft::Draft;
 use super::fix_tests::FixTests;
+use super::playback::Playback;
 pub use super::repairs::NextFailure;
 use super::repairs::{Repairs, Step};
 use super::saving::Saved;
@@ -51,6 +52,7 @@ pub struct Lab {
     pub protection: Option<Dial>,
     /// Whether the end of the programme has been shown.
     has_ended: bool,
+    pub playback: Playback,
     pub draft: Draft,
     /// The index of the history row whose result is shown; the latest when `None`.
     pub chosen_row: Option<usize>,
@@ -92,12 +94,20 @@ enum Skip {
     Preparation,
     /// Until the programme is longer than this.
     InProgramme(usize),
+    WholeProgramme,
     /// Until the recording has more lines than this, or until this instant.
     ToEvent(usize, SimTime),
     /// Until the recording has more lines than this, or every action has its result.
     ToNews(usize),
     /// A moment is told whole once its second is over.
     Until(SimTime),
+}
+
+/// What the clock does at the pauses of a narrated scenario.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pauses {
+    Kept,
+    Passed,
 }
 
 pub enum LabCommand {
@@ -159,18 +169,16 @@ impl Lab {
         };
         let last_run = ended.or(self.draft.last_run.clone()).or_else(completed);
         let draft = Draft { last_run, ..Draft::default() };
-        let mut lab = Self {
-            draft,
-            skip: is_changed.then_some(Skip::InProgramme(usize::MAX)),
-            ..Self::default()
-        };
+        let mut lab =
+            Self { draft, skip: is_changed.then_some(Skip::WholeProgramme), ..Self::default() };
         lab.follow(new);
         lab
     }
 
     /// Whether the timeline has come to its end since the last call.
-    pub fn take_ending(&mut self) -> bool {
-        let is_over = self.timeline().is_some_and(Programme::is_over);
+    pub fn take_ending(&mut self, session: &Session) -> bool {
+        let is_over = self.timeline().is_some_and(Programme::is_over)
+            && !self.playback.is_before_ending(session);
         !std::mem::replace(&mut self.has_ended, is_over) && is_over
     }
 
@@ -458,19 +466,51 @@ impl Lab {
         if session.is_in_the_past() {
             return false;
         }
-        self.run_for(session, span);
+        let speed = self.wait_speed(session).filter(|_| !self.playback.keeps_speed);
+        self.advance(session, span * speed.unwrap_or(1), self.pauses());
         session.cluster().steps() != steps
+    }
+
+    /// How many times faster the present wait of a narrated scenario is played, unless that is off.
+    #[must_use]
+    pub fn wait_speed(&self, session: &Session) -> Option<u64> {
+        self.playback.wait_speed(self.programme()?, session)
     }
 
     /// Lets a span pass at once. The session stops wherever the observer wants to look.
     pub fn run_for(&mut self, session: &mut Session, span: SimDuration) {
+        self.advance(session, span, Pauses::Passed);
+    }
+
+    /// A pause of the narration ends the span, and a skip too.
+    fn advance(&mut self, session: &mut Session, span: SimDuration, pauses: Pauses) {
         let end = session.present() + span;
         session.look_at_present();
         self.follow(session);
-        while session.present() < end {
-            let next = self.live.next_observation().filter(|at| *at > session.present());
-            session.run_until(next.map_or(end, |at| at.min(end)));
+        loop {
+            let timeline = self.programme().filter(|_| pauses == Pauses::Kept);
+            let pause = timeline.and_then(|own| self.playback.next_pause(own, session.present()));
+            if pause == Some(session.present()) {
+                let is_at_end = timeline.is_some_and(Programme::is_over);
+                self.playback.pause(session, is_at_end);
+                self.skip = None;
+                return;
+            }
+            if session.present() >= end {
+                return;
+            }
+
+            let stops = self.live.next_observation().into_iter().chain(pause);
+            session.run_until(stops.filter(|at| *at > session.present()).fold(end, SimTime::min));
             self.follow(session);
+        }
+    }
+
+    /// A fix and a changed file run through to their results.
+    fn pauses(&self) -> Pauses {
+        match self.skip {
+            Some(Skip::Repairs | Skip::Preparation | Skip::WholeProgramme) => Pauses::Passed,
+            _ => Pauses::Kept,
         }
     }
 
@@ -519,10 +559,8 @@ impl Lab {
             }
 
             let next = self.live.next_observation().map(|at| at.since(session.present()));
-            self.run_for(
-                session,
-                next.filter(|span| *span > SimDuration::ZERO).unwrap_or(SKIP_STEP),
-            );
+            let span = next.filter(|span| *span > SimDuration::ZERO).unwrap_or(SKIP_STEP);
+            self.advance(session, span, self.pauses());
             // Whether an action is over may depend on a replay.
             self.review();
         }
@@ -538,7 +576,11 @@ impl Lab {
             Skip::ToNews(_) if !self.awaits_result() => None,
             Skip::ToNews(known) if self.event_count() > known => end_of_moment,
             Skip::ToEvent(known, end) if self.event_count() > known || now >= end => None,
-            Skip::InProgramme(_) if programme.is_none_or(Programme::is_over) => None,
+            Skip::InProgramme(_) | Skip::WholeProgramme
+                if programme.is_none_or(Programme::is_over) =>
+            {
+                None
+            }
             Skip::InProgramme(known) if programme.is_some_and(|it| it.length() > known) => {
                 end_of_moment
             }

@@ -4,6 +4,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::lab::playback::Audience;
+
 /// Whether the app may animate what is only decoration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Motion {
@@ -50,6 +52,7 @@ impl Default for CellSize {
 pub struct Preferences {
     pub motion: Motion,
     pub keyboard: Keyboard,
+    pub audience: Audience,
     /// `None` in a terminal.
     pub page: Option<PageSizes>,
     /// The story's share of the width, in thousandths, once its edge has been dragged.
@@ -63,6 +66,7 @@ impl Default for Preferences {
         Self {
             motion: Motion::Full,
             keyboard: Keyboard::Script,
+            audience: Audience::Script,
             page: None,
             story_share: None,
             shell_share: None,

@@ -115,6 +115,7 @@ pub enum Command {
     Repair,
     /// Applies the best tested fix, and injects the same failure again.
     Fix,
+    ToggleFasterWaits,
     Click {
         column: u16,
         row: u16,

@@ -11,11 +11,13 @@ use super::content::Remark;
 use crate::context::Context;
 use crate::dashboard::fixes::Offer;
 use crate::dashboard::history::History;
+use crate::dashboard::narration::{Clock, Narration};
 use crate::dashboard::scene::{Scene, node_key};
 use crate::dashboard::status::Status;
-use crate::dashboard::{actions, chart, fixes, repair};
+use crate::dashboard::{actions, chart, fixes, narration, repair};
 use crate::guidance::timed_event;
 use crate::lab::time_chart::TimeChart;
+use crate::symbols::Meaning;
 use crate::text::width;
 use crate::topology_item::{TopologyItem, TopologyItemExt};
 
@@ -124,10 +126,12 @@ impl Outcome {
         let scene =
             scene(context).filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
         let (status, history) = (Status::of(&scene), History::of(&scene));
-        let hint = fixes::hint(&scene).map(|(text, meaning)| Remark { text, meaning });
+        let clock = Narration::of(&scene).map(|narration| narration.clock);
+        let of_clock = clock.and_then(|clock| Some((clock.text(&scene)?, Meaning::Accent)));
+        let hint = fixes::hint(&scene).or(of_clock).map(|(text, meaning)| Remark { text, meaning });
         let result = status.is_healthy().then(|| match history.featured() {
             Some(row) => row.paragraph(&scene),
-            None => status.invitation(&scene),
+            None => narration::introduction(&scene).unwrap_or_else(|| status.invitation(&scene)),
         });
 
         let room = LINES - usize::from(hint.is_some());
@@ -139,7 +143,11 @@ impl Outcome {
 
         // Digits go to the shell unless the menu of an object is open, so no key is named here.
         let undo = buttons::press(context, "page-undo", Key::Undo, "");
-        let buttons = remedies(&scene).chain(undo.filter(|_| scene.steps().next().is_some()));
+        let speed = clock.filter(|clock| matches!(clock, Clock::Faster(_) | Clock::CouldBeFaster));
+        let speed = speed.and_then(Clock::offer);
+        let speed = speed.map(|id| Button::new(context.text(id), Command::ToggleFasterWaits));
+        let undo = undo.filter(|_| scene.steps().next().is_some());
+        let buttons = remedies(&scene).chain(undo).chain(speed);
         Some(Self {
             title: Some(title(&scene, &status)),
             verdict: status.verdict(&scene).map(|(text, meaning)| Remark { text, meaning }),

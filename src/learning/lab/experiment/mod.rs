@@ -180,6 +180,12 @@ impl Programme {
         self.is_over
     }
 
+    /// When it ends, if that is known: after the file's `duration`, or because it has ended.
+    #[must_use]
+    pub fn ends_at(&self) -> Option<SimTime> {
+        if self.is_over { Some(self.recording().until) } else { self.fixed_end() }
+    }
+
     /// The account of a timeline that has only one entry, once that is over.
     ///
     /// # Errors

@@ -140,6 +140,7 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Scale { is_up } => act(ui, side, DashboardCommand::Scale { is_up }),
         Command::Repair => dashboard::execute(ui, DashboardCommand::Repair),
         Command::Fix => dashboard::execute(ui, DashboardCommand::Fix),
+        Command::ToggleFasterWaits => dashboard::execute(ui, DashboardCommand::ToggleFasterWaits),
         Command::Click { column, row } => {
             if let Some(hit) = views::draw(ui).hits.at(Position::new(column, row)) {
                 click::perform(ui, hit);

@@ -129,6 +129,7 @@ impl Page {
         app.ui.locale.set_for_page(true);
         app.ui.class_rows = 0;
         keyboard::give_to_shell(app);
+        super::playback::play_for(app, podlab_app::lab::playback::Audience::Viewer);
         Self { is_stale: true, ..Self::default() }
     }
 

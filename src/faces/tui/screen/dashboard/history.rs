@@ -28,15 +28,12 @@ pub(super) fn paint(
 ) {
     let columns = usize::from(area.width);
     let unit = history.total_text(scene, "history-failed").map(|text| (text, Meaning::Muted));
-    text::put(
-        buffer,
-        area,
-        0,
-        &rule(context, &context.text("history-title"), Vec::from_iter(unit), columns),
-    );
+    let has_entries = history.rows.iter().any(|row| row.item.step().is_none());
+    let title = context.text(if has_entries { "playback-steps" } else { "history-title" });
+    text::put(buffer, area, 0, &rule(context, &title, Vec::from_iter(unit), columns));
 
     let room = usize::from(area.height.saturating_sub(1));
-    let next = history.latest().map_or(0, |row| row.number) + usize::from(room > 2);
+    let next = history.latest().map_or(0, |row| row.index + 1) + usize::from(room > 2);
     let end = chosen.map_or(next, |index| index + 2).max(room).min(history.rows.len());
     let rows = &history.rows[end.saturating_sub(room).min(chosen.unwrap_or(end))..end];
 
@@ -48,7 +45,7 @@ pub(super) fn paint(
     let title_columns = columns.saturating_sub(label_columns + state_columns + figure_columns + 7);
 
     for (row, place) in rows.iter().zip(area.rows().skip(1)) {
-        let (index, state, figure) = (row.number - 1, row.state(scene), row.figure(scene));
+        let (index, state, figure) = (row.index, row.state(scene), row.figure(scene));
         let is_chosen = chosen == Some(index);
         let meaning = if is_chosen {
             Meaning::Selected
@@ -57,9 +54,13 @@ pub(super) fn paint(
         } else {
             Meaning::Muted
         };
+        let label = match row.number {
+            Some(_) => fit(&row.label(scene), label_columns + 1, ""),
+            None => format!("{:>label_columns$} ", row.label(scene)),
+        };
         let line = context.spans(vec![
             (format!("{} ", context.theme.pointer(is_chosen)), Meaning::Key),
-            (fit(&row.label(scene), label_columns + 1, ""), Meaning::Muted),
+            (label, Meaning::Muted),
             (fit(&row.title(scene), title_columns, context.theme.ellipsis()), meaning),
             (format!(" {}", fit(&state.text, state_columns + 1, "")), state.meaning),
             (" ".repeat(figure_columns - width(&figure)) + &figure, Meaning::Text),

@@ -6,15 +6,19 @@
 //! | `selection` `result` [`echo`] | the three panes below and beside the cluster |
 //! | `history` | the rows of the history, beside the chart or in the Timeline tab |
 //! | `inspector` | what enter opens |
-//! | `timeline` `prevent` `views` | the other tabs |
+//! | `narration` | the band with the current step of a scenario |
+//! | `timeline` `results` `prevent` `source` `views` | the other tabs |
 
 pub(crate) mod echo;
 mod history;
 mod inspector;
+mod narration;
 mod navigation;
 mod prevent;
 mod result;
+mod results;
 mod selection;
+mod source;
 mod timeline;
 mod views;
 
@@ -26,6 +30,7 @@ use ratatui::text::Line;
 
 use podlab_app::action::Action;
 use podlab_app::dashboard::Command;
+use podlab_app::dashboard::narration::Narration;
 use podlab_app::dashboard::scene::{Scene, node_key};
 use podlab_app::lab::history_pane;
 use podlab_app::lab::saving::Saved;
@@ -46,7 +51,10 @@ use crate::hit::HitAreas;
 use crate::matrix::overview::Overview;
 use crate::screen_context::ScreenContext;
 pub(crate) use inspector::Inspector;
+use narration::Band;
 pub(crate) use prevent::PreventScreen;
+pub(crate) use results::ResultsScreen;
+pub(crate) use source::SourceScreen;
 pub(crate) use timeline::TimelineScreen;
 pub(crate) use views::ViewsScreen;
 
@@ -58,6 +66,9 @@ const WIDE_PANEL_WIDTH: u16 = 44;
 const STRIP_ROWS: u16 = 2;
 const RESULT_ROWS_MIN: u16 = 7;
 const RESULT_ROWS_MAX: u16 = 16;
+/// That of a terminal of 30 rows. Below it, a step that waits has no room for the chart and the actions.
+const TALL_ROWS_MIN: u16 = 26;
+const CLUSTER_ROWS_MIN: u16 = 8;
 
 #[derive(Default)]
 pub(crate) struct DashboardScreen {
@@ -67,33 +78,47 @@ pub(crate) struct DashboardScreen {
     top: Cell<u16>,
 }
 
-/// The panes depend only on the size of the terminal.
+/// The panes depend only on the size of the terminal, and on the narration of a scenario.
 struct Panes {
     cluster: Rect,
     selection: Rect,
     has_panel: bool,
+    band: Option<(Band, Rect)>,
     result: Rect,
+    has_chart: bool,
 }
 
 impl Panes {
-    fn of(area: Rect) -> Self {
-        let rows =
-            (area.height * 3 / 8).clamp(RESULT_ROWS_MIN, RESULT_ROWS_MAX).min(area.height / 2);
-        let upper = Rect { height: area.height - rows, ..area };
-        let result = Rect { y: upper.bottom(), height: rows, ..area };
+    fn of(context: &ScreenContext<'_>, scene: &Scene<'_>, area: Rect) -> Self {
+        let is_tall = area.height >= TALL_ROWS_MIN;
+        let band = Narration::of(scene)
+            .map(|narration| Band::new(context, narration, area.width, is_tall));
+        let band_rows = band.as_ref().map_or(0, Band::height).min(area.height / 3);
+        let has_chart = is_tall || !band.as_ref().is_some_and(Band::is_waiting);
+
+        let rows = if has_chart {
+            (area.height * 3 / 8).clamp(RESULT_ROWS_MIN, RESULT_ROWS_MAX).min(area.height / 2)
+        } else {
+            let room = (area.height - band_rows).saturating_sub(CLUSTER_ROWS_MIN);
+            result::height_without_chart(context, scene, area.width).min(room)
+        };
+        let upper = Rect { height: area.height - rows - band_rows, ..area };
+        let band = band.map(|band| (band, Rect { y: upper.bottom(), height: band_rows, ..area }));
+        let result = Rect { y: upper.bottom() + band_rows, height: rows, ..area };
 
         let has_panel = area.width >= PANEL_COLUMNS_MIN && area.height >= PANEL_ROWS_MIN;
         if has_panel {
             let width = if area.width >= 160 { WIDE_PANEL_WIDTH } else { PANEL_WIDTH };
             let cluster = Rect { width: area.width - width, ..upper };
             let selection = Rect { x: cluster.right(), width, ..upper };
-            return Self { cluster, selection, has_panel, result };
+            return Self { cluster, selection, has_panel, band, result, has_chart };
         }
 
-        let cluster = Rect { height: upper.height.saturating_sub(STRIP_ROWS), ..upper };
+        let strip_rows = if has_chart { STRIP_ROWS } else { 0 };
+        let cluster = Rect { height: upper.height.saturating_sub(strip_rows), ..upper };
         let selection =
             Rect { y: cluster.bottom(), height: upper.height - cluster.height, ..upper };
-        Self { cluster, selection, has_panel, result }
+        Self { cluster, selection, has_panel, band, result, has_chart }
     }
 }
 
@@ -129,7 +154,8 @@ impl DashboardScreen {
     ) -> Option<Vec<UiCommand>> {
         navigation::is_move(action).then_some(())?;
         let scene = Scene::of(context)?;
-        let overview = Overview::draw(&scene, Panes::of(context.body).cluster.as_size());
+        let overview =
+            Overview::draw(&scene, Panes::of(context, &scene, context.body).cluster.as_size());
         let selected = scene.selected.as_ref().map(item_of);
         let next =
             navigation::moved(overview.places(), selected.as_ref(), action, &mut self.column);
@@ -189,7 +215,7 @@ impl Screen for DashboardScreen {
         hits: &mut HitAreas,
     ) {
         let Some(scene) = Scene::of(context) else { return };
-        let panes = Panes::of(area);
+        let panes = Panes::of(context, &scene, area);
         let selected = scene.selected.as_ref().map(item_of);
 
         let overview = Overview::draw(&scene, panes.cluster.as_size());
@@ -206,8 +232,13 @@ impl Screen for DashboardScreen {
 
         let paint_selection =
             if panes.has_panel { selection::paint_panel } else { selection::paint_strip };
-        paint_selection(context, &scene, panes.selection, buffer, hits);
-        result::paint(context, &scene, panes.result, buffer, hits);
+        if !panes.selection.is_empty() {
+            paint_selection(context, &scene, panes.selection, buffer, hits);
+        }
+        if let Some((band, place)) = &panes.band {
+            band.paint(context, &scene, *place, buffer, hits);
+        }
+        result::paint(context, &scene, panes.result, panes.has_chart, buffer, hits);
     }
 }
 

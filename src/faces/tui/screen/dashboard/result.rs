@@ -8,7 +8,7 @@ use podlab_app::action::Action;
 use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::{Severity, Status};
-use podlab_app::dashboard::{Command, chart, fixes, repair};
+use podlab_app::dashboard::{Command, chart, fixes, narration, repair};
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
@@ -48,8 +48,17 @@ struct Texts {
     highlighted: Option<usize>,
     /// It follows the highlighted problem.
     quotation: Paragraph,
-    result: Paragraph,
+    results: Vec<StepText>,
     hint: Paragraph,
+}
+
+/// A row of the latest step.
+#[derive(Default)]
+struct StepText {
+    result: Paragraph,
+    output: Paragraph,
+    /// A check that holds is shown only if there is room.
+    is_minor: bool,
 }
 
 /// The rows of the chart besides that of the requests.
@@ -64,16 +73,18 @@ pub(super) fn paint(
     context: &ScreenContext<'_>,
     scene: &Scene<'_>,
     area: Rect,
+    has_chart: bool,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
     let (status, history) = (Status::of(scene), History::of(scene));
-    let has_table = area.width >= PANEL_COLUMNS_MIN
+    let has_table = has_chart
+        && area.width >= PANEL_COLUMNS_MIN
         && area.height >= TALL_PANE_ROWS
         && !history.rows.is_empty();
     let mut texts =
         Texts::of(context, scene, &status, &history, has_table, area.width >= PANEL_COLUMNS_MIN);
-    let chart_rows = texts.share_rows(&status, has_table, area);
+    let chart_rows = texts.share_rows(&status, has_table, has_chart, area);
 
     // The total stands below the table, or else before the time axis, or else in the heading.
     let total = history
@@ -112,6 +123,9 @@ pub(super) fn paint(
         rest = below(rest, paragraph.rows as u16);
     }
 
+    if !has_chart {
+        return;
+    }
     if has_table {
         let table = Rect { x: rest.x + rest.width * 11 / 20, ..rest }.intersection(rest);
         let rows = Rect { height: table.height.saturating_sub(1), ..table };
@@ -155,6 +169,19 @@ pub(super) fn paint(
             context.style(Meaning::Muted),
         );
     }
+}
+
+/// The rows that the heading and all texts would fill.
+pub(super) fn height_without_chart(
+    context: &ScreenContext<'_>,
+    scene: &Scene<'_>,
+    columns: u16,
+) -> u16 {
+    let (status, history) = (Status::of(scene), History::of(scene));
+    let mut texts =
+        Texts::of(context, scene, &status, &history, false, columns >= PANEL_COLUMNS_MIN);
+    texts.share_rows(&status, false, false, Rect::new(0, 0, columns, u16::from(u8::MAX)));
+    1 + texts.in_order().map(|paragraph| paragraph.rows as u16).sum::<u16>()
 }
 
 fn below(area: Rect, rows: u16) -> Rect {
@@ -206,14 +233,26 @@ impl Texts {
             texts.problems.push(problem);
         }
 
-        texts.result = match history.featured() {
-            Some(row) if status.problem_count() == 0 => plain(row.paragraph(scene), Meaning::Text),
-            Some(row) if !has_table => plain(row.line(scene), Meaning::Muted),
-            None if status.is_healthy() && history.rows.is_empty() => {
-                plain(status.invitation(scene), Meaning::Accent)
-            }
-            _ => Paragraph::default(),
-        };
+        for row in history.latest_step() {
+            let output = plain(row.output(scene).join("\n"), Meaning::Accent);
+            // A problem says all about the failure that causes it, but not about an entry that is over.
+            let result = if status.problem_count() == 0 || row.is_finished_entry() {
+                plain(row.paragraph(scene), Meaning::Text)
+            } else if !has_table || !output.text.is_empty() {
+                plain(row.line(scene), Meaning::Muted)
+            } else {
+                Paragraph::default()
+            };
+            let is_minor = row.item.checked().is_some_and(|checked| checked.holds);
+            texts.results.push(StepText { result, output, is_minor });
+        }
+        if history.latest().is_none() {
+            let is_untouched = status.is_healthy() && history.rows.is_empty();
+            let opening = narration::introduction(scene)
+                .or_else(|| is_untouched.then(|| status.invitation(scene)));
+            let result = plain(opening.unwrap_or_default(), Meaning::Accent);
+            texts.results.push(StepText { result, ..StepText::default() });
+        }
         if let Some((text, meaning)) = fixes::hint(scene) {
             texts.hint = plain(text, meaning);
         }
@@ -221,9 +260,15 @@ impl Texts {
     }
 
     /// Hands out the rows below the heading, in the order of importance.
-    fn share_rows(&mut self, status: &Status, has_table: bool, area: Rect) -> ChartRows {
+    fn share_rows(
+        &mut self,
+        status: &Status,
+        has_table: bool,
+        has_chart: bool,
+        area: Rect,
+    ) -> ChartRows {
         let mut chart = ChartRows::default();
-        let mut left = usize::from(area.height).saturating_sub(2);
+        let mut left = usize::from(area.height).saturating_sub(1 + usize::from(has_chart));
         if has_table {
             left = left.saturating_sub(HISTORY_ROWS_MIN - 1);
             (chart.lanes, chart.axis) = (1, 1);
@@ -248,20 +293,28 @@ impl Texts {
                 grant(&mut problem.rows, rows);
             }
             let result_rows = if status.is_healthy() { round + 2 } else { round };
-            for (paragraph, most) in [
-                (&mut self.quotation, round),
-                (&mut self.hint, round.min(2)),
-                (&mut self.result, result_rows),
-            ] {
+            let mut shares = vec![(&mut self.quotation, round), (&mut self.hint, round.min(2))];
+            for step in self.results.iter_mut().filter(|step| !step.is_minor) {
+                shares.extend([(&mut step.result, result_rows), (&mut step.output, 2 * round)]);
+            }
+            for (paragraph, most) in shares {
                 let rows = wanted(paragraph, most);
                 grant(&mut paragraph.rows, rows);
             }
             for index in order.iter().take(status.problem_count()) {
                 grant(&mut self.problems[*index].rows, 1);
             }
-            grant(&mut chart.axis, 1);
-            grant(&mut chart.lanes, round);
-            grant(&mut chart.marks, usize::from(round > 1));
+            if has_chart {
+                grant(&mut chart.axis, 1);
+                grant(&mut chart.lanes, round);
+                grant(&mut chart.marks, usize::from(round > 1));
+            }
+            for step in self.results.iter_mut().filter(|step| step.is_minor && round > 1) {
+                for paragraph in [&mut step.result, &mut step.output] {
+                    let rows = wanted(paragraph, round - 1);
+                    grant(&mut paragraph.rows, rows);
+                }
+            }
             for index in order.iter().take(status.problem_count() + round) {
                 grant(&mut self.problems[*index].rows, 1);
             }
@@ -272,7 +325,8 @@ impl Texts {
 
     fn in_order(&self) -> impl Iterator<Item = &Paragraph> {
         let (before, after) = self.problems.split_at(self.highlighted.map_or(0, |index| index + 1));
-        before.iter().chain([&self.quotation]).chain(after).chain([&self.result, &self.hint])
+        let results = self.results.iter().flat_map(|step| [&step.result, &step.output]);
+        before.iter().chain([&self.quotation]).chain(after).chain(results).chain([&self.hint])
     }
 }
 
@@ -283,11 +337,13 @@ impl Paragraph {
     }
 
     fn wrapped(&self, pane_columns: u16) -> Vec<String> {
-        if self.text.is_empty() {
-            Vec::new()
-        } else {
-            text::wrap(&self.text, self.columns(pane_columns))
-        }
+        // A line that fits keeps its spaces, which may align the columns of a table.
+        let columns = self.columns(pane_columns);
+        let rows = self.text.lines().flat_map(|line| match width(line) <= columns {
+            true => vec![line.to_owned()],
+            false => text::wrap(line, columns),
+        });
+        rows.collect()
     }
 
     fn paint(

@@ -164,7 +164,7 @@ impl Screen for TimelineScreen {
                 context,
                 &scene,
                 &history,
-                chosen.map(|row| row.number - 1),
+                chosen.map(|row| row.index),
                 table,
                 buffer,
                 hits,
@@ -172,9 +172,11 @@ impl Screen for TimelineScreen {
 
             let total = history.total_text(&scene, "history-total");
             let note = chosen.map(|row| row.paragraph(&scene)).or(total).unwrap_or_default();
+            let output = chosen.map(|row| row.output(&scene)).unwrap_or_default();
             let lines = text::wrap(&note, columns.saturating_sub(4).max(1))
                 .into_iter()
-                .take(RESULT_ROWS_MAX);
+                .take(RESULT_ROWS_MAX)
+                .chain(output);
             let lines =
                 Vec::from_iter(lines.map(|line| context.line(format!("  {line}"), Meaning::Muted)));
             list = Rect { y: table.bottom(), ..area }.intersection(area);

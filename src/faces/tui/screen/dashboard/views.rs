@@ -57,11 +57,11 @@ impl Screen for ViewsScreen {
                 scroll::scrolled(self.top, action, about(context, text).len(), text.height.into());
             self.top = top.unwrap_or(self.top);
         } else if let Some(cursor) =
-            scroll::moved(self.cursor, action, menu::views().count(), list.height.into())
+            scroll::moved(self.cursor, action, menu::views(context).count(), list.height.into())
         {
             self.cursor = cursor;
         } else {
-            let view = menu::views().nth(self.cursor).filter(|_| *action == Action::Enter);
+            let view = menu::views(context).nth(self.cursor).filter(|_| *action == Action::Enter);
             return Vec::from_iter(view.map(UiCommand::View));
         }
         vec![UiCommand::Handled]
@@ -75,7 +75,7 @@ impl Screen for ViewsScreen {
         hits: &mut HitAreas,
     ) {
         let (list, text) = areas(area);
-        let lines = menu::views().enumerate().map(|(index, view)| {
+        let lines = menu::views(context).enumerate().map(|(index, view)| {
             let is_chosen = index == self.cursor;
             let label = format!(
                 " {} {}",

@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
+use podlab_app::action::{Action, TimeCommand};
 use podlab_app::dashboard::Command;
 use podlab_app::dashboard::history::{History, HistoryRow};
 use podlab_app::dashboard::scene::Scene;
@@ -115,6 +115,7 @@ impl Screen for HistoryScreen {
             _ if self.scroll.handle(action) => UiCommand::Handled,
             Action::Enter => match history_pane::on_enter(context, active) {
                 Some(OnEnter::ReturnToPresent) => UiCommand::Lab(LabCommand::ReturnToPresent),
+                Some(OnEnter::Continue(_)) => UiCommand::Time(TimeCommand::TogglePause),
                 Some(OnEnter::Skip) => UiCommand::Lab(LabCommand::Skip),
                 Some(OnEnter::Apply) => UiCommand::Lab(LabCommand::ApplyProtection),
                 Some(OnEnter::ReturnToStory) => UiCommand::ReturnToStory,

@@ -61,6 +61,13 @@ pub fn of_experiment<'l>(
     if let Some(compared) = compared {
         write_variants(played, compared, &mut page);
     }
+    let takeaways = results::takeaways(locale, played);
+    if !takeaways.is_empty() {
+        page.heading(&locale.text("playback-takeaways"));
+    }
+    for text in takeaways {
+        page.sentences(&[Sentence::new(text, Meaning::Text)]);
+    }
     page.assumptions(assumptions::sentences(locale, start));
     page
 }
@@ -111,8 +118,13 @@ pub fn of_error(locale: &Locale, title: &str, error: &str) -> String {
 fn write_section(section: &Section<'_>, played: &Programme, page: &mut Page<'_>) {
     let locale = page.locale;
     for Entry { number, item } in &section.entries {
-        let Some(number) = number else { continue };
+        let say = results::say(locale, played, item).map(|say| Sentence::new(say, Meaning::Accent));
+        let Some(number) = number else {
+            page.sentences(say.as_slice());
+            continue;
+        };
         page.heading(&format!("{number} {}", results::title_with_target(locale, played, item)));
+        page.sentences(say.as_slice());
         page.paragraphs(&results::brief(locale, played, item));
         page.sentences(&results::report(locale, played, item).verdicts);
     }
