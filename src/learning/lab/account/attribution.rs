@@ -9,7 +9,9 @@ use podlab_model::ObjectKey;
 
 use super::act::Act;
 use super::replay::{Original, Replay};
-use crate::recording::{Ailment, LaneId, Line, Period, Recording, Requests, Span, State, Subject};
+use crate::recording::{
+    Ailment, Fact, LaneId, Line, Period, Recording, Requests, Span, State, Subject,
+};
 
 /// The index of an act. `None` stands for the cluster as it was found.
 pub(super) type Owner = Option<usize>;
@@ -177,6 +179,9 @@ impl Sweep<'_> {
             return None;
         }
         self.owner(line.lane, line.at, &|replay, lane, period| {
+            // Lost data stays lost, so an act that only delays the loss has not caused it.
+            let is_loss = matches!(line.fact, Fact::VolumeDeleted {} | Fact::MarkerLost {});
+            let period = if is_loss { Period { from: replay.from, ..period } } else { period };
             replay.has_fact(lane, &line.fact, period)
         })
     }

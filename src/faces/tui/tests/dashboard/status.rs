@@ -1,10 +1,10 @@
 //! The status stays true after a second action, and keeps the secrets of a lesson.
 
 use podlab_app::dashboard::fixes::Offer;
-use podlab_app::dashboard::history::{History, Impact};
+use podlab_app::dashboard::history::{History, HistoryRow, Impact};
 use podlab_app::dashboard::repair;
 use podlab_app::dashboard::status::{FailureRate, Status};
-use podlab_lab::Standing;
+use podlab_lab::{HarmKind, Standing};
 use podlab_model::Kind;
 use podlab_scenario::incident::{self, IncidentName, Topic};
 use podlab_scenario::load;
@@ -194,4 +194,49 @@ fn an_exam_and_an_incident_show_only_symptoms() {
     learner.run("kubectl run broken -n osier --image=nginx:0.0.0-missing");
     learner.pass(30);
     assert_only_symptoms(&mut learner);
+}
+
+#[test]
+fn a_dead_node_and_its_pod_are_not_blamed_for_a_broken_call() {
+    let mut user = open(&LAB, LARGE);
+    user.run("kubectl patch service db -p '{\"spec\":{\"selector\":{\"app\":\"typo\"}}}'");
+    user.pass(3);
+    user.run("fault NodeDown node-2");
+    user.pass(5);
+    assert!(!user.told().contains("off, so requests to /order fail"), "{}", user.told());
+
+    user.run("fault NodeUp node-2");
+    user.pass(6);
+    user.run("kubectl patch service db -p '{\"spec\":{\"selector\":{\"app\":\"db\"}}}'");
+    for _ in 0..5 {
+        user.pass(1);
+        let told = user.told();
+        let mut of_order = told.lines().filter(|line| line.contains("/order"));
+        assert!(!of_order.any(|line| line.contains("was leaving service/web")), "{told}");
+    }
+}
+
+#[test]
+fn a_failure_that_delays_a_loss_of_data_has_not_caused_it() {
+    let mut user = open(&LAB, LARGE);
+    user.move_to("down", Kind::PersistentVolumeClaim, "data");
+    user.press("2");
+    user.pass(2);
+    for (master, key, seconds) in [("master-1", "3", 3), ("master-2", "4", 20)] {
+        crate::app::dashboard::select(
+            &mut user.app.ui,
+            &podlab_app::dashboard::scene::node_key(master),
+        );
+        user.press(key);
+        user.pass(seconds);
+    }
+    user.press("0");
+    user.press("0");
+    user.pass(20);
+
+    let has_lost = |row: &HistoryRow<'_>| {
+        row.item.account().is_some_and(|account| account.outcome.has(&HarmKind::DataLost))
+    };
+    let lost = user.scene(|scene| Vec::from_iter(History::of(scene).rows.iter().map(has_lost)));
+    assert_eq!(lost[..3], [true, false, false], "{}", user.screen());
 }

@@ -13,7 +13,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::Id;
 use podlab_picture::lane::Power;
-use podlab_picture::problem::{self, Problem};
+use podlab_picture::problem::{self, Extent, Problem};
 use podlab_picture::workload::Denial;
 
 use super::masters;
@@ -81,7 +81,29 @@ pub(super) fn groups(scene: &Scene<'_>) -> Vec<Group> {
             ties[index] = tie_by_diagnosis(scene, index, &members, &ties);
         }
     }
-    collect(members, &ties)
+    let mut groups = collect(members, &ties);
+    share_total_losses(&mut groups);
+    groups
+}
+
+/// If a call fails for another reason too, a cause may explain only some of a client's losses.
+fn share_total_losses(groups: &mut [Group]) {
+    let has_call = |group: &Group| {
+        let mut problems = [&group.head.problem].into_iter().chain(&group.effects);
+        problems.any(|problem| matches!(problem, Problem::Call { .. }))
+    };
+    let with_call = Vec::from_iter(groups.iter().map(has_call));
+
+    for (index, group) in groups.iter_mut().enumerate() {
+        let is_machine =
+            matches!(group.head.problem, Problem::Unnoticed { .. } | Problem::NodeNotReady { .. });
+        let has_rival = with_call.iter().enumerate().any(|(other, fails)| other != index && *fails);
+        for effect in group.effects.iter_mut().filter(|_| is_machine && has_rival) {
+            if let Problem::Losing { extent, .. } = effect {
+                *extent = Extent::Some;
+            }
+        }
+    }
 }
 
 /// What only a recording knows: a picture has no past, and does not look into machines.

@@ -122,7 +122,7 @@ fn judge_losses(walk: &Walk<'_>, load: &Load, recent: LoadStats, walked: Walked)
             }
             found => found
                 .or_else(|| throttled(walk, outcome, &arrival.throttled))
-                .or_else(|| departure(cluster, load, &arrival.services)),
+                .or_else(|| departure(cluster, load, suspects(load, &arrival.services))),
         },
     };
 
@@ -182,11 +182,19 @@ fn with_past(cluster: &Cluster, verdict: Verdict, load: &Load, services: &[Objec
     let mut verdict = verdict
         .note(Finding::LostEarlier { lost: load.total().lost(), ago: cluster.now().since(at) });
 
-    if let Some(failure) = departure(cluster, load, services) {
+    if let Some(failure) = departure(cluster, load, suspects(load, services)) {
         verdict.notes.push(failure.verdict.finding);
         verdict.notes.extend(failure.verdict.remedies.into_iter().map(|remedy| remedy.advice));
     }
     verdict
+}
+
+/// An HTTP error was an answer from the first Service, so no Pod that left it was the cause.
+fn suspects<'s>(load: &Load, services: &'s [ObjectKey]) -> &'s [ObjectKey] {
+    match (load.last_failure(), services) {
+        (Some((_, Outcome::Wrong)), [_, behind @ ..]) => behind,
+        _ => services,
+    }
 }
 
 /// The last request was lost while a Pod left its Service, as in a rollout. The remedies cannot be
