@@ -89,7 +89,7 @@ dashboard-action-etcd-slow = 磁盘变慢
 dashboard-action-node-cut-off = 切断网络
 dashboard-action-drain = 排空
 dashboard-action-disk-full = 塞满磁盘
-dashboard-action-quota-full = 超出配额
+dashboard-action-quota-full = 超过配额
 dashboard-action-quota-blocks-rollout = 挡住滚动更新
 dashboard-action-scale = 扩缩
 dashboard-action-limit = 调整上限
@@ -211,7 +211,7 @@ dashboard-no-fixes = podlab 没有可以针对这个故障测试的解决办法�
 dashboard-fix-needless = 不需要解决办法：这个故障没有造成影响。
 dashboard-no-fix-helps = 测试过的解决办法都没有帮助。结果在“预防”标签页。
 dashboard-prevent-empty = 请先到“集群”标签页制造一个故障。podlab 会在集群的多个副本上重现它，每个副本采用不同的解决办法，并在这里比较结果。
-dashboard-running-variants = 正在比较变体与可能的修正……
+dashboard-running-variants = 正在比较变体与可能的修复……
 
 dashboard-palette = 操作
 dashboard-palette-session = 会话

@@ -136,6 +136,6 @@ pub fn source_of(scenario: &Scenario, entry: usize) -> Option<EntrySource> {
     let first = origin.text.get(..start)?.matches('\n').count();
     Some(EntrySource {
         lines: first..first + own.len().max(1),
-        excerpt: Vec::from_iter(lines).join("  "),
+        excerpt: Vec::from_iter(lines).join("  ").replace(",  }", "}").replace(",  ", ", "),
     })
 }

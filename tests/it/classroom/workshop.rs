@@ -9,6 +9,7 @@ use podlab::classroom::connection::{Call, Channel, Reply, Transport};
 use podlab::classroom::seat_client::{SavedSeat, SeatClient};
 use podlab::classroom::teacher_client::TeacherClient;
 use podlab::tui::App;
+use podlab_app::lab::playback::Audience;
 
 use super::server::{RUNTIME, Server};
 use crate::harness::{Terminal, at_home, podlab, press, slow};
@@ -362,6 +363,41 @@ fn a_participant_gets_a_waiting_failure_in_a_form_that_earlier_releases_load() {
     assert!(!room.server.page("Projector", "").contains('✔'));
     room.does(TEACHER, "1 enter wait:6s", "");
     assert!(!is_on(&room.apps[TEACHER]));
+}
+
+#[slow]
+#[test]
+fn the_presenter_continues_a_narration_that_earlier_releases_ignore() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("tour.yaml");
+    let text = "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: tour}
+spec:
+  title: A tour
+  cluster: {nodes: 2}
+  timeline: [{at: 3s, say: Watch the node., fault: {kind: NodeDown, node: node-1}}]
+";
+    std::fs::write(&file, text).unwrap();
+
+    let mut room = Room::with(&[file.to_str().unwrap()]);
+    let ada = room.join_in_second_lesson("Ada", "A tour");
+    assert!(room.received.borrow().contains("podlab.dev/say-0-en"));
+    let handout = room.apps[ada].session().unwrap().scenario().text.clone();
+    assert!(!handout.contains("\"say\""), "{handout}");
+    for app in &mut room.apps {
+        podlab_tui::app::playback::play_for(app, Audience::Viewer);
+    }
+    room.does(ada, "wait:3s", "Watch the node");
+
+    let is_on = |app: &App| app.session().unwrap().cluster().is_on("node-1");
+    room.teacher_chooses("Present", "(?i)lab");
+    room.does(TEACHER, "enter wait:30s", "run this step");
+    room.teacher_chooses("Show your screen", "Everybody sees this screen");
+    room.does(ada, "", "(?s)the presenter continues.*Watch the node");
+    assert!(is_on(&room.apps[TEACHER]) && is_on(&room.apps[ada]));
+    room.does(TEACHER, "space wait:3s", "node-1 is off");
+    room.does(ada, "", "node-1 is off");
 }
 
 #[cfg(unix)]

@@ -123,12 +123,37 @@ fn the_guide_answers_its_questions_with_real_output() {
 fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     let folder = tempfile::tempdir().unwrap();
     let listed = podlab(folder.path(), "list experiments").1;
-    assert_eq!(catalog::experiments().unwrap().len(), 7);
+    assert_eq!(catalog::experiments().unwrap().len(), 19);
 
     for name in catalog::experiment_names() {
         let (code, output) = podlab(folder.path(), &format!("run {name}"));
         assert!(code == 0 && listed.contains(name), "{output}");
         insta::assert_snapshot!(name, output);
+    }
+}
+
+#[slow]
+#[test]
+fn what_the_shipped_experiments_say_is_true() {
+    let claims = podlab_model::yaml::read("claims.yaml", include_str!("claims.yaml")).unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for (name, claims) in claims[0].value.as_object().unwrap() {
+        let (code, output) = podlab(folder.path(), &format!("run {name} --strict -o json"));
+        let report: Value = output.lines().last().unwrap().parse().unwrap();
+        assert_eq!(code, 0, "{output}");
+
+        for claim in claims.as_array().unwrap() {
+            let found = report.pointer(claim["at"].as_str().unwrap()).unwrap();
+            let holds = match claim["has"].as_str() {
+                Some(text) => found.to_string().replace("\\\"", "\"").contains(text),
+                None if claim["above"].is_number() => found.as_u64() > claim["above"].as_u64(),
+                None if claim["below"].is_number() => {
+                    found.as_u64().unwrap() < claim["below"].as_u64().unwrap()
+                }
+                None => *found == claim["is"],
+            };
+            assert!(holds, "{name}: {claim}\n{found}");
+        }
     }
 }
 
@@ -236,6 +261,41 @@ fn a_file_of_an_earlier_release_gets_an_account_of_each_fault_and_command() {
         (0, vec![("pending", true, false), ("DeletePod", true, true)])
     );
     assert!(failures[0]["moments"][1]["text"].as_str().unwrap().contains("rollout undo"));
+}
+
+#[test]
+fn reports_print_what_an_entry_says_in_the_readers_language() {
+    let say = "{en: Watch <b> and `web`., zh-Hant: 請看 web}";
+    let text = experiment(&format!(
+        "duration: 9s\n  timeline: [{{at: 1s, say: {say}, run: [date], every: 2s, times: 2}}]"
+    ));
+    let folder = folder_with("day.yaml", &text);
+    let (code, output) = podlab(folder.path(), "run day.yaml --report day.html");
+    assert!(code == 0 && output.matches("Watch <b>").count() == 1, "{output}");
+    assert!(podlab(folder.path(), "run day.yaml --lang zh-Hant").1.contains("請看 web"));
+
+    let page = std::fs::read_to_string(folder.path().join("day.html")).unwrap();
+    assert!(page.contains("Watch &lt;b&gt;"), "{page}");
+}
+
+#[test]
+fn a_text_that_nobody_could_read_is_refused() {
+    let entry = "run: [date], say: Look.";
+    for spec in [
+        format!("timeline: [{{at: -1s, {entry}}}]"),
+        format!("title: A\n  steps: [{{say: A}}]\n  timeline: [{{at: 1s, {entry}}}]"),
+    ] {
+        let error = podlab_scenario::load("day.yaml", &experiment(&spec)).err().unwrap();
+        assert!(error.message.contains("`say`"), "{error}");
+    }
+}
+
+#[slow]
+#[test]
+fn a_repair_that_the_cluster_refuses_is_a_warning() {
+    let spec = "duration: 2m\n  timeline: [{at: 1s, break: wrong-port, for: 10s}, {at: 5s, break: quorum-lost}]";
+    let (_, last) = report(&experiment(spec), "");
+    assert!(last["warnings"].to_string().contains("repair"), "{last}");
 }
 
 #[test]

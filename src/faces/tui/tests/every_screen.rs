@@ -26,6 +26,9 @@ static EXAM: LazyLock<Session> = LazyLock::new(|| {
     Session::open(exam.unwrap().into(), 1).unwrap()
 });
 
+static SCENARIO: LazyLock<Session> =
+    LazyLock::new(|| Session::open(catalog::find("pod-shutdown").unwrap().unwrap(), 1).unwrap());
+
 fn after(session: Option<&Session>, keys: &str) -> Learner {
     let mut app = app(Language::English, plain());
     if let Some(session) = session {
@@ -55,6 +58,8 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Hall => return (after(Some(&HALL), "? 2"), 0),
         S::Rack => return (after(Some(&HALL), "? 2 ? right enter"), 0),
         S::Server => return (after(Some(&HALL), "? 2 ? right enter enter"), 1),
+        S::Results => return (after(Some(&SCENARIO), "tab tab"), 0),
+        S::Source => return (after(Some(&SCENARIO), "tab tab tab"), 0),
         S::Dashboard => ("", 0),
         S::Timeline => ("tab", 0),
         S::Prevent => ("tab tab", 0),

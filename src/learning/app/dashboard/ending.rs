@@ -91,17 +91,24 @@ impl StepResult {
     /// `rows` are those of a step and of the entries without `say` that follow it.
     fn of(scene: &Scene<'_>, rows: &[&HistoryRow<'_>]) -> Self {
         let (locale, first) = (scene.context.locale, rows[0]);
-        let mut results = Vec::new();
-        for row in rows.iter().filter(|row| row.item.checked().is_none()) {
-            if row.item.only_looks() && row.has_begun() {
-                let words = row.output(scene).join(" ");
-                results.push(Vec::from_iter(words.split_whitespace()).join(" "));
-            } else if row.item.is_failure() {
+        // A command that only looks is there to show the result.
+        let looks = rows.iter().filter(|row| row.item.only_looks() && row.item.checked().is_none());
+        let mut results = Vec::from_iter(looks.map(|row| in_one_line(&row.output(scene))));
+        let has_look = !results.is_empty();
+        for row in rows.iter().filter(|row| row.has_news() || !row.has_begun()) {
+            if !has_look || row.item.plan().is_some() {
                 results.push(Summary::of(locale, row.item).result);
             }
         }
+        results.retain(|result| !result.is_empty());
+
+        // What a harmless command has achieved is in the checks after it, or else in its output.
         if results.is_empty() {
-            results.push(Summary::of(locale, first.item).result);
+            let holds = |row: &&&HistoryRow<'_>| row.item.checked().is_some_and(|own| own.holds);
+            results.extend(rows.iter().filter(holds).map(|row| row.title(scene)));
+        }
+        if results.is_empty() {
+            results.push(in_one_line(&first.output(scene)));
         }
 
         let counts = rows.iter().filter_map(|row| match row.impact {
@@ -123,6 +130,11 @@ impl StepResult {
             failed,
         }
     }
+}
+
+fn in_one_line(output: &[String]) -> String {
+    let lines = output.iter().map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
+    Vec::from_iter(lines).join(", ")
 }
 
 /// The result of a whole timeline.

@@ -5,7 +5,7 @@
 use podlab_engine::SimTime;
 use podlab_lab::recording::{Fact, Requests};
 use podlab_lab::{HarmKind, Item, Standing, Step, Unmeasured};
-use podlab_scenario::failure::{self, Break, Failure, Plan, Purpose};
+use podlab_scenario::failure::{self, Break, Failure, Plan, Purpose, Target};
 use podlab_scenario::fault_syntax;
 use podlab_scenario::schedule::Deed;
 
@@ -14,9 +14,12 @@ use crate::lab::report::Sentence;
 use crate::lab::{headline, playback, results, runs, words};
 use crate::locale::{LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
+use crate::text::cut;
 
 /// Of the entries that follow a step, only the last are shown with it.
 const FOLLOWERS_MAX: usize = 3;
+/// The Source tab has the whole of a long command.
+const HEADING_COLUMNS_MAX: usize = 75;
 /// Of a container's log, only the last lines belong to a result.
 const LOG_LINES_MAX: usize = 3;
 
@@ -215,6 +218,19 @@ impl HistoryRow<'_> {
     pub fn title(&self, scene: &Scene<'_>) -> String {
         let (context, item) = (&scene.context, self.item);
         let title = match (item.plan(), item.step(), &item.cue.deed) {
+            // The Pod is not known in advance, and a step keeps its title.
+            (_, None, Deed::Break(Break { failure, target: Some(target), .. }))
+                if let Ok(failure) = failure::find(scene.active.session.scenario(), failure) =>
+            {
+                // "delete" would be about the written target, which may be the PVC's workload.
+                let has_action =
+                    context.locale.has(&action_id(failure)) && failure.target != Target::Claim;
+                let (name, action) = match has_action {
+                    true => (target.clone(), action_of(scene, failure)),
+                    false => (words::title(context.locale, failure).to_owned(), target.clone()),
+                };
+                context.sentence("history-action", &[("action", &action), ("name", &name)])
+            }
             (Some(plan), ..) if item.retry.is_some() => {
                 context.sentence("history-retry", &[("title", &title_of(scene, plan))])
             }
@@ -230,12 +246,6 @@ impl HistoryRow<'_> {
             }
             (None, Some(_), Deed::Change(commands)) => commands.join("; "),
             (None, Some(step), _) => step.failure().unwrap_or_default().to_owned(),
-            (None, None, Deed::Break(Break { failure, target: Some(target), .. }))
-                if let Ok(failure) = failure::find(scene.active.session.scenario(), failure) =>
-            {
-                let action = action_of(scene, failure);
-                context.sentence("history-action", &[("action", &action), ("name", target)])
-            }
             (None, None, _) => match scene.active.view.lab.timeline() {
                 Some(timeline) => results::title(context.locale, timeline, item),
                 None => String::new(),
@@ -257,6 +267,9 @@ impl HistoryRow<'_> {
         match self.standing {
             Standing::Coming => say("history-coming", Meaning::Muted),
             Standing::Refused => say("history-refused", Meaning::Bad),
+            // Its setup can be repaired, but the failure itself has not been injected.
+            Standing::Active if self.item.error().is_some() => say("history-refused", Meaning::Bad),
+            Standing::Active if self.item.is_preparing() => say("history-running", Meaning::Busy),
             _ if self.item.is_over() && verdicts.iter().any(|verdict| !verdict.is_met()) => {
                 let id =
                     if self.is_disturbed(scene) { "history-disturbed" } else { "history-unmet" };
@@ -330,8 +343,12 @@ impl HistoryRow<'_> {
         } else if item.is_preparing() {
             sentences.push(Sentence::new(locale.text("lab-preparing"), Meaning::Busy));
         } else if let Some((account, recording)) = item.account().zip(scene.recording()) {
-            if is_measured(scene, item) && !item.only_looks() {
+            if is_measured(scene, item) && self.has_news() {
                 sentences.extend(headline::explained(locale, item.plan(), account, recording));
+                // The next step may come before podlab is sure that nothing more follows from this one.
+                if sentences.is_empty() && self.is_finished_entry() {
+                    sentences.extend(headline::so_far(locale, item.plan(), account));
+                }
             }
         } else if let Some(timeline) =
             scene.active.view.lab.timeline().filter(|_| item.checked().is_some())
@@ -349,6 +366,17 @@ impl HistoryRow<'_> {
         }
         sentences.iter_mut().for_each(|sentence| sentence.text = scene.printable(&sentence.text));
         sentences
+    }
+
+    /// A timeline's command that does no harm is often a fix, of which "no impact" would be misleading.
+    pub(super) fn has_news(&self) -> bool {
+        let item = self.item;
+        if item.step().is_some() || !matches!(item.cue.deed, Deed::Change(_) | Deed::AddNodes(_)) {
+            return !item.only_looks();
+        }
+        let has_harmed = item.account().is_some_and(|account| !account.outcome.harms.is_empty());
+        let is_about_stop = item.cue.expect.is_some_and(|expect| expect.exit_code.is_some());
+        !item.only_looks() && (has_harmed || is_about_stop)
     }
 
     /// Whether it is an entry of a timeline, and the user has changed the cluster before its end.
@@ -394,7 +422,11 @@ impl HistoryRow<'_> {
         );
 
         lines.retain(|line| !line.trim().is_empty());
-        lines.iter().map(|line| scene.printable(line)).collect()
+        let indented = |line: &String| {
+            let indent = line.len() - line.trim_start_matches(' ').len();
+            " ".repeat(indent) + &scene.printable(line)
+        };
+        lines.iter().map(indented).collect()
     }
 
     /// Its number, what was done, and its result.
@@ -403,9 +435,15 @@ impl HistoryRow<'_> {
         let result = Vec::from_iter(
             self.result(scene).into_iter().map(|sentence| sentence.text.replace('`', "")),
         );
-        let heading = format!("{} {}", self.label(scene), self.title(scene));
+        let mut heading = format!("{} {}", self.label(scene), self.title(scene));
+        if self.item.step().is_none() {
+            heading = cut(&heading, HEADING_COLUMNS_MAX, scene.context.symbols.ellipsis());
+        }
         match result.is_empty() {
             true => heading,
+            false if heading.ends_with(scene.context.symbols.ellipsis()) => {
+                format!("{heading} {}", result.join(" "))
+            }
             false => scene.context.sentence(
                 "status-with-detail",
                 &[("summary", &heading), ("detail", &result.join(" "))],
@@ -437,8 +475,12 @@ fn repaired_plan<'a>(scene: &Scene<'a>, step: &Step) -> Option<&'a Plan> {
     })
 }
 
+fn action_id(failure: &Failure) -> String {
+    format!("dashboard-action-{}", failure.name)
+}
+
 fn action_of(scene: &Scene<'_>, failure: &Failure) -> String {
-    let (context, id) = (&scene.context, format!("dashboard-action-{}", failure.name));
+    let (context, id) = (&scene.context, action_id(failure));
     if context.locale.has(&id) {
         context.text(&id)
     } else {

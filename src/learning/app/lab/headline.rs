@@ -125,6 +125,13 @@ pub fn explained(
     sentences
 }
 
+/// The impact of a failure that has been repaired, but whose account has not ended yet.
+pub(crate) fn so_far(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentence> {
+    let mut notable = Vec::from_iter(harms::notable(&account.outcome));
+    notable.retain(|harm| harm.kind != HarmKind::CommandFailed);
+    longest(notable).iter().map(|harm| report::harm(locale, plan, account, harm)).collect()
+}
+
 /// Keeps their order. A workload that is down matters more than the status of its Pods, and a harm
 /// without a duration, such as lost data, matters most.
 fn longest(mut harms: Vec<&Harm>) -> Vec<&Harm> {

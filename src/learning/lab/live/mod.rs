@@ -316,6 +316,8 @@ impl LiveRun {
 
             // What was typed is still on the terminal later, but a script is planned for its instant.
             let is_missed = |entry: &&Entry<Input>| match entry.input {
+                // `podlab run` does not stop at the faults that the timeline's own scripts cause.
+                _ if observer.is_playing_timeline() && !steps::is_by_user(session, entry) => false,
                 _ if is_exact => may_act(&entry.input) && entry.at < present,
                 Input::Script(_) => present.since(entry.at) > LATE_MAX,
                 _ => false,

@@ -51,7 +51,7 @@ pub const TRACKS: [&str; 11] = [
     "incidents",
 ];
 /// The labels that podlab reads.
-const LABELS: [&str; 3] = ["track", "level", "order"];
+const LABELS: [&str; 5] = ["track", "level", "order", "subject", "lesson"];
 /// The number of hints of a goal: a nudge, a direction, the answer.
 const HINTS: usize = 3;
 

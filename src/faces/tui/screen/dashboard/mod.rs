@@ -96,12 +96,14 @@ impl Panes {
         let band_rows = band.as_ref().map_or(0, Band::height).min(area.height / 3);
         let has_chart = is_tall || !band.as_ref().is_some_and(Band::is_waiting);
 
-        let rows = if has_chart {
-            (area.height * 3 / 8).clamp(RESULT_ROWS_MIN, RESULT_ROWS_MAX).min(area.height / 2)
-        } else {
+        let mut rows =
+            (area.height * 3 / 8).clamp(RESULT_ROWS_MIN, RESULT_ROWS_MAX).min(area.height / 2);
+        if !has_chart {
+            // The cluster keeps the height that it has while a step runs, unless the texts need more.
+            let usual = (rows + STRIP_ROWS + 1).saturating_sub(band_rows);
             let room = (area.height - band_rows).saturating_sub(CLUSTER_ROWS_MIN);
-            result::height_without_chart(context, scene, area.width).min(room)
-        };
+            rows = result::height_without_chart(context, scene, area.width).max(usual).min(room);
+        }
         let upper = Rect { height: area.height - rows - band_rows, ..area };
         let band = band.map(|band| (band, Rect { y: upper.bottom(), height: band_rows, ..area }));
         let result = Rect { y: upper.bottom() + band_rows, height: rows, ..area };

@@ -106,7 +106,7 @@ impl Band {
             let room = usize::from(inside.width).saturating_sub(width(&source.place) + 2);
             let line = context.spans(vec![
                 (format!("{}  ", source.place), Meaning::Muted),
-                (cut(&source.yaml, room, ellipsis), Meaning::Accent),
+                (cut(&source.yaml, room, ellipsis), Meaning::Muted),
             ]);
             let place = Rect { y: inside.y + self.height() - 1, ..inside }.intersection(inside);
             text::put(buffer, place, 0, &line);

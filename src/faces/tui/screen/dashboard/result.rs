@@ -38,6 +38,8 @@ struct Paragraph {
     /// At the right end of its first row.
     repair: Option<(String, Meaning)>,
     click: Option<Command>,
+    /// Whether a bar in the margin marks it as what a program has printed.
+    is_output: bool,
     rows: usize,
 }
 
@@ -59,6 +61,8 @@ struct StepText {
     output: Paragraph,
     /// A check that holds is shown only if there is room.
     is_minor: bool,
+    /// A command that only looks is run for its output, which therefore gets its rows first.
+    is_look: bool,
 }
 
 /// The rows of the chart besides that of the requests.
@@ -234,19 +238,28 @@ impl Texts {
         }
 
         for row in history.latest_step() {
-            let output = plain(row.output(scene).join("\n"), Meaning::Accent);
-            // A problem says all about the failure that causes it, but not about an entry that is over.
-            let result = if status.problem_count() == 0 || row.is_finished_entry() {
+            let output =
+                Paragraph { is_output: true, ..plain(row.output(scene).join("\n"), Meaning::Text) };
+            let is_minor = row.item.checked().is_some_and(|checked| checked.holds);
+            let result = if is_minor {
+                let text = format!("{} {}", row.label(scene), row.title(scene));
+                Paragraph { symbol: Some(Meaning::Good), ..plain(text, Meaning::Muted) }
+            } else if status.problem_count() == 0 || row.is_finished_entry() {
+                // A problem's row says all about a failure that is still in effect.
                 plain(row.paragraph(scene), Meaning::Text)
             } else if !has_table || !output.text.is_empty() {
                 plain(row.line(scene), Meaning::Muted)
             } else {
                 Paragraph::default()
             };
-            let is_minor = row.item.checked().is_some_and(|checked| checked.holds);
-            texts.results.push(StepText { result, output, is_minor });
+            texts.results.push(StepText {
+                result,
+                output,
+                is_minor,
+                is_look: row.item.only_looks(),
+            });
         }
-        if history.latest().is_none() {
+        if history.rows.iter().all(|row| !row.has_begun() || row.number.is_none()) {
             let is_untouched = status.is_healthy() && history.rows.is_empty();
             let opening = narration::introduction(scene)
                 .or_else(|| is_untouched.then(|| status.invitation(scene)));
@@ -295,7 +308,9 @@ impl Texts {
             let result_rows = if status.is_healthy() { round + 2 } else { round };
             let mut shares = vec![(&mut self.quotation, round), (&mut self.hint, round.min(2))];
             for step in self.results.iter_mut().filter(|step| !step.is_minor) {
-                shares.extend([(&mut step.result, result_rows), (&mut step.output, 2 * round)]);
+                let most = if step.output.text.is_empty() { result_rows } else { round };
+                let lines = if step.is_look { 2 + 2 * round } else { round * round - 1 };
+                shares.extend([(&mut step.result, most), (&mut step.output, lines)]);
             }
             for (paragraph, most) in shares {
                 let rows = wanted(paragraph, most);
@@ -375,9 +390,20 @@ impl Paragraph {
         }
 
         let mut rows = self.wrapped(area.width);
-        let rest = rows.split_off(self.rows - 1).join(" ");
-        rows.push(shortened(&rest, self.columns(area.width), context.theme.ellipsis()));
+        let (rest, ellipsis) = (rows.split_off(self.rows - 1), context.theme.ellipsis());
+        rows.push(match &rest[..] {
+            // Lines of output make no sense when they are joined.
+            [last, _, ..] if self.is_output => {
+                let more = format!("  {ellipsis} +{}", rest.len() - 1);
+                cut(last, self.columns(area.width).saturating_sub(width(&more)), "") + &more
+            }
+            _ => shortened(&rest.join(" "), self.columns(area.width), ellipsis),
+        });
         for (row, words) in (0..).zip(&rows) {
+            if self.is_output {
+                let bar = context.theme.pick("│", "|");
+                text::put_at(buffer, place, (1, row), bar, context.style(Meaning::Accent));
+            }
             text::put_at(buffer, place, (INDENT, row), words, self.style);
         }
     }

@@ -53,22 +53,23 @@ struct Page {
 }
 
 impl Page {
-    /// It has blank lines between its sections if they fit.
+    /// If it does not fit, it has no blank lines, and the takeaways come before the long tables.
     fn of(context: &ScreenContext<'_>, ending: &Ending, cursor: usize, area: Rect) -> Self {
-        let roomy = Self::with_gaps(context, ending, cursor, area.width.into(), 1);
+        let roomy = Self::laid_out(context, ending, cursor, area.width.into(), true);
         match roomy.lines.len() <= area.height.into() {
             true => roomy,
-            false => Self::with_gaps(context, ending, cursor, area.width.into(), 0),
+            false => Self::laid_out(context, ending, cursor, area.width.into(), false),
         }
     }
 
-    fn with_gaps(
+    fn laid_out(
         context: &ScreenContext<'_>,
         ending: &Ending,
         cursor: usize,
         columns: usize,
-        gap: usize,
+        is_roomy: bool,
     ) -> Self {
+        let gap = usize::from(is_roomy);
         let heading = |id, right| {
             let mut lines = vec![Line::default(); gap];
             lines.push(rule(context, &context.text(id), right, columns));
@@ -85,6 +86,7 @@ impl Page {
             page.lines.extend(prose(context, &ending.notes, columns));
         }
 
+        let end_of_steps = page.lines.len();
         if let Some(table) = &ending.last_run {
             page.lines.extend(heading("playback-last-run", Vec::new()));
             page.add_table(context, table, columns);
@@ -100,6 +102,7 @@ impl Page {
             page.lines.extend(listing(context, &variants.listing));
         }
 
+        let end_of_tables = page.lines.len();
         if !ending.takeaways.is_empty() {
             page.lines.extend(heading("playback-takeaways", Vec::new()));
         }
@@ -112,12 +115,18 @@ impl Page {
             }
             page.lines.extend(lines);
         }
+        if !is_roomy {
+            page.lines[end_of_steps..].rotate_left(end_of_tables - end_of_steps);
+        }
         page
     }
 
     fn add_table(&mut self, context: &ScreenContext<'_>, table: &Table, columns: usize) {
-        let mut lines = table.lines(columns, context.theme.ellipsis());
+        let mut lines = table.lines(columns.saturating_sub(2), context.theme.ellipsis());
         lines.pop_if(|line| line.is_empty());
+        for line in &mut lines {
+            line.insert(0, Sentence::new("  ".to_owned(), Meaning::Text));
+        }
         self.lines.extend(lines.into_iter().map(|parts| line_of(context, parts)));
     }
 
@@ -157,7 +166,7 @@ impl Page {
             self.lines.push(context.spans(vec![
                 (format!("{} ", context.theme.pointer(index == cursor)), Meaning::Key),
                 (fit(&step.label, label_columns + 1, ""), Meaning::Muted),
-                (fit(&step.title, title_columns, ellipsis) + "  ", Meaning::Accent),
+                (fit(&step.title, title_columns, ellipsis) + "  ", Meaning::Text),
                 (fit(&results.next().unwrap_or_default(), result_columns, ellipsis), Meaning::Text),
                 (format!(" {} ", mark.0), mark.1),
                 (" ".repeat(failed_columns - width(&step.failed)) + &step.failed, failed),

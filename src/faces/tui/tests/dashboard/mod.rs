@@ -4,6 +4,7 @@ mod actions;
 mod history;
 mod judge;
 mod keys;
+mod playback;
 mod saving;
 mod status;
 mod subjects;

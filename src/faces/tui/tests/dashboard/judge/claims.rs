@@ -80,7 +80,7 @@ pub(super) fn read(user: &mut Learner) -> Claims {
         let briefs = history.rows.iter().map(|row| {
             format!(
                 "#{} {}",
-                row.number,
+                row.index + 1,
                 row.item.refusal.clone().unwrap_or_else(|| row.brief(scene))
             )
         });

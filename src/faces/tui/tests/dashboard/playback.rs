@@ -1,0 +1,310 @@
+//! A narrated scenario: its pauses, its results, and that watching it changes nothing.
+
+use std::sync::Arc;
+
+use podlab_app::dashboard::ending::Ending;
+use podlab_app::dashboard::narration::{Clock, Narration, Source};
+use podlab_app::lab::playback::{self, Audience};
+use podlab_app::lab::{closing, results};
+use podlab_app::locale::Locale;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_lab::Programme;
+use podlab_model::Kind;
+use podlab_scenario::{Language, Run, Scenario, catalog, load};
+
+use super::{Learner, words};
+use crate::app::playback::play_for;
+use crate::tests::SMALL;
+
+const FILE: &str = r#"apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: tour}
+spec:
+  summary: The opening words.
+  debrief: "- First point.\n- Second `point`.\n- Third point.\n- Fourth point."
+  cluster: {nodes: 1}
+  timeline:
+  - {at: 3s, say: About **the** Service., break: wrong-port, target: web, for: 8s}
+  - {at: 5s, run: [kubectl get service web -o name]}
+  # A comment.
+  - at: 15s
+    break: sigterm
+    target: packer
+    expect: {exitCode: 0}
+    say: {en: About packer., zh-Hant: 關於 packer}
+  - {at: 1m, check: {deployment/web: {ready: 1}}}
+  duration: 65s
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "nginx:1.27"}]}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: packer}
+spec:
+  selector: {matchLabels: {app: packer}}
+  template:
+    metadata: {labels: {app: packer}}
+    spec:
+      containers:
+      - {name: packer, image: "busybox:1.36", command: [sh, -c, "trap 'echo all packed; exit 0' TERM; sleep 999 & wait"]}
+"#;
+
+fn watch(scenario: Arc<Scenario>, size: (u16, u16)) -> Learner {
+    let mut user = Learner::of(scenario, size);
+    play_for(&mut user.app, Audience::Viewer);
+    user
+}
+
+fn watch_text(text: &str) -> Learner {
+    watch(load("tour.yaml", text).unwrap().into(), SMALL)
+}
+
+impl Learner {
+    fn clock(&self) -> Option<Clock> {
+        self.scene(Narration::of).map(|narration| narration.clock)
+    }
+
+    fn seconds(&self) -> u64 {
+        self.session().present().since(self.session().arrived_at()).as_secs()
+    }
+
+    /// Lets wall time pass until the clock pauses by itself, and returns how many seconds that took.
+    fn until_paused(&mut self) -> u64 {
+        for frames in 0..10_000 {
+            if self.session().pace().is_paused() {
+                return frames / 4;
+            }
+            self.app.tick(250_000);
+        }
+        panic!("the clock does not pause\n{}", self.screen());
+    }
+
+    /// Returns the screen at the next pause.
+    fn next_step(&mut self) -> String {
+        self.press("space");
+        self.until_paused();
+        self.screen()
+    }
+
+    fn timeline(&self) -> &Programme {
+        self.app.ui.active.as_ref().unwrap().view().lab.programme().unwrap()
+    }
+}
+
+#[test]
+fn each_step_waits_with_its_text_its_target_and_the_previous_result() {
+    let mut user = watch_text(FILE);
+    assert!(user.screen().contains("The opening words."), "{}", user.screen());
+
+    user.until_paused();
+    let screen = user.press("wait:20s");
+    assert!(
+        screen.contains("About the Service.") && screen.contains("The opening words."),
+        "{screen}"
+    );
+    assert_eq!((user.seconds(), user.selected().kind), (2, Kind::Service));
+
+    // The output of a command is shown even during a problem.
+    let screen = user.press("space wait:4s");
+    assert!(user.status().problem_count() == 1 && screen.contains("service/web\n"), "{screen}");
+
+    user.until_paused();
+    assert!(user.selected().name.starts_with("packer-") && user.screen().contains("About packer."));
+
+    let screen = user.next_step();
+    assert!(screen.contains("all packed"), "{screen}");
+    assert_eq!((user.seconds(), user.clock()), (65, Some(Clock::BeforeEnding)));
+}
+
+#[test]
+fn the_ending_compares_the_steps_and_leads_back_to_one() {
+    let mut user = watch_text(FILE);
+    user.until_paused();
+    user.next_step();
+    user.next_step();
+
+    let screen = user.press("space");
+    assert_eq!(user.app.ui.stack.front().name(), ScreenName::Results);
+    assert!(screen.contains("Third point.") && !screen.contains("Fourth"), "{screen}");
+    let steps = user.scene(Ending::of).unwrap().steps;
+    let marks = Vec::from_iter(steps.iter().map(|step| (step.is_met, step.failed != "0")));
+    assert_eq!(marks, [(None, true), (Some(true), false)]);
+
+    user.press("down enter");
+    assert_eq!(user.session().now().since(user.session().arrived_at()).as_secs(), 15);
+    user.press("esc tab tab 1");
+    assert!(user.app.is_running() && user.app.ui.stack.front().name() == ScreenName::Dashboard);
+}
+
+#[test]
+fn nothing_waits_for_a_script_or_in_a_file_without_say() {
+    let mut scripted = Learner::of(load("tour.yaml", FILE).unwrap().into(), SMALL);
+    let silent =
+        FILE.replace("say: About **the** Service., ", "").replace("    say: {en", "    # {en");
+    for user in [&mut scripted, &mut watch_text(&silent)] {
+        user.press("wait:30s");
+        assert!(user.app.is_running() && user.seconds() == 30, "{}", user.screen());
+    }
+}
+
+#[test]
+fn a_step_at_the_start_waits_too() {
+    let mut user = watch_text(&FILE.replace("at: 3s", "at: 0s"));
+    user.press("wait:5s");
+    assert_eq!((user.seconds(), user.clock()), (0, Some(Clock::BeforeStep)));
+    user.next_step();
+    assert_eq!(user.seconds(), 14);
+}
+
+#[test]
+fn a_command_a_skip_and_a_look_back_do_not_pass_a_step() {
+    let mut user = watch_text(FILE);
+    user.until_paused();
+    let screen = user.press("'kubectl get deployments' enter wait:2s");
+    assert!(screen.contains("UP-TO-DATE") && !user.timeline().items[0].has_begun(), "{screen}");
+
+    user.press("esc space wait:5s");
+    while user.app.is_running() {
+        user.press(">");
+    }
+    assert_eq!((user.seconds(), user.clock()), (14, Some(Clock::BeforeStep)));
+
+    user.press("< space");
+    assert_eq!((user.seconds(), user.clock()), (14, Some(Clock::BeforeStep)));
+}
+
+#[test]
+fn a_quiet_wait_is_played_faster_unless_the_user_switches_that_off() {
+    let wall_seconds = ["", "8"].map(|keys| {
+        let mut user = watch_text(FILE);
+        user.until_paused();
+        user.next_step();
+        let screen = user.press(&format!("{keys} space wait:8s"));
+        assert_eq!(matches!(user.clock(), Some(Clock::Faster(_))), keys.is_empty(), "{screen}");
+        assert_eq!(screen.lines().next().unwrap().contains("10×"), keys.is_empty(), "{screen}");
+        user.until_paused()
+    });
+    assert!(wall_seconds[0] < 12 && wall_seconds[1] > 35, "{wall_seconds:?}");
+}
+
+#[test]
+fn expectations_after_an_action_of_the_user_say_so() {
+    let note = words(&Locale::new(Language::English).text("playback-disturbed"));
+    for (keys, is_noted) in [("", false), ("'kubectl label node node-1 a=b' enter esc", true)] {
+        let mut user = watch_text(FILE);
+        user.until_paused();
+        user.press(keys);
+        user.next_step();
+        assert_eq!(words(&user.next_step()).contains(&note), is_noted, "{}", user.screen());
+        assert_eq!(words(&user.press("space")).contains(&note), is_noted, "{}", user.screen());
+    }
+}
+
+#[test]
+fn the_source_marks_the_current_entry_and_opens_the_editor() {
+    let mut user = watch_text(FILE);
+    user.until_paused();
+    let excerpt = |user: &Learner| user.scene(Narration::of).unwrap().source.unwrap();
+    assert_eq!(user.scene(Source::of).marked, 8..9);
+    assert_eq!(excerpt(&user).yaml, "{at: 3s, break: wrong-port, target: web, for: 8s}");
+
+    user.next_step();
+    assert_eq!((user.scene(Source::of).marked, &*excerpt(&user).place), (11..16, "tour.yaml:12"));
+    assert!(excerpt(&user).yaml.ends_with("expect: {exitCode: 0}"), "{}", excerpt(&user).yaml);
+
+    assert!(user.press("tab tab tab").contains("12    - at: 15s"), "{}", user.screen());
+    assert!(user.press("enter").contains("GNU nano"), "{}", user.screen());
+}
+
+#[test]
+fn a_step_and_the_ending_fit_any_size() {
+    let mut user = watch_text(&FILE.replace("About packer.", &"A very long text. ".repeat(60)));
+    user.until_paused();
+    for _ in 0..3 {
+        user.next_step();
+        for size in [(1, 1), (20, 5), (40, 12), (80, 24), (120, 24), (120, 36), (250, 70)] {
+            user.resize(size);
+            user.screen();
+        }
+        user.resize(SMALL);
+        assert!(
+            user.screen().lines().count() <= 24
+                && user.screen().contains("esc cluster") == (user.clock().is_none())
+        );
+    }
+}
+
+/// All that `podlab run` reports about a timeline.
+fn figures(played: &Programme) -> Vec<String> {
+    let locale = Locale::new(Language::English);
+    let mut sentences = results::headline(&locale, played);
+    sentences.extend(results::ending(&locale, played));
+    for item in &played.items {
+        sentences.extend(results::brief(&locale, played, item).concat());
+        sentences.extend(results::report(&locale, played, item).verdicts);
+    }
+
+    let mut lines = Vec::from_iter(sentences.into_iter().map(|sentence| sentence.text));
+    lines.extend(closing::rows(played, &locale).into_iter().map(|row| row.result + &row.lost));
+    let commands = played.items.iter().flat_map(|item| &item.commands);
+    lines.extend(commands.map(|command| command.output.clone()));
+    lines
+}
+
+fn step_through(subject: Option<&str>) {
+    let all = catalog::experiments().unwrap();
+    let own = Vec::from_iter(all.iter().filter(|scenario| scenario.label("subject") == subject));
+    assert_eq!(own.len(), if subject.is_some() { 3 } else { 1 });
+
+    for scenario in own {
+        let mut user = watch(Arc::clone(scenario), SMALL);
+        let steps = playback::steps(user.timeline());
+        assert!(steps.len() >= 2, "{}", scenario.name());
+
+        user.until_paused();
+        for step in steps {
+            let narration = user.scene(Narration::of).unwrap();
+            let screen = user.screen();
+            println!("{screen}");
+            assert_eq!(user.session().present(), step.pause_at, "{screen}");
+            assert!(words(&screen).contains(&words(&narration.say.replace('`', ""))), "{screen}");
+            user.next_step();
+        }
+
+        assert_eq!(user.clock(), Some(Clock::BeforeEnding), "{}", user.screen());
+        println!("{}\n{}", user.screen(), user.press("space wait:20s"));
+        let seed = user.session().cluster().seed().0;
+        let unwatched = Programme::finished(Run::open(Arc::clone(scenario), seed).unwrap());
+        assert_eq!(figures(user.timeline()), figures(&unwatched), "{}", scenario.name());
+        assert!(user.scene(Ending::of).unwrap().takeaways.len() >= 2, "{}", scenario.name());
+    }
+}
+
+macro_rules! stepping_equals_running {
+    ($($name:ident: $subject:expr,)*) => {$(
+        #[test]
+        fn $name() {
+            step_through($subject);
+        }
+    )*};
+}
+
+stepping_equals_running! {
+    stepping_through_the_pending_scenarios_equals_running_them: Some("pending"),
+    stepping_through_the_sigterm_scenarios_equals_running_them: Some("sigterm"),
+    stepping_through_the_service_scenarios_equals_running_them: Some("services"),
+    stepping_through_the_volume_scenarios_equals_running_them: Some("volumes"),
+    stepping_through_the_master_scenarios_equals_running_them: Some("masters"),
+    stepping_through_the_quota_scenarios_equals_running_them: Some("quotas"),
+    stepping_through_the_bad_day_equals_running_it: None,
+}
