@@ -1884,6 +1884,7 @@ experiment-why-command-failed = a command in this entry failed.
 experiment-why-no-visitors = there are no clients. Add a `load`; only a file without `steps` gets default clients for its HTTP Services.
 experiment-why-no-workload = no workload was hit.
 experiment-why-no-stop = no container of the workload was stopped.
+experiment-why-no-container-exit = no container of the workload was stopped, and `exitCode` refers to a container. To expect that a command fails, write `checkFailed: true`.
 experiment-why-no-check = this failure has no command that checks its result.
 experiment-why-lasts = the failure persists, so its impact never ends. Use `for` to repair it.
 experiment-why-hidden = another failure had the same impact at that time. Repair that first, or move this entry to a later time.

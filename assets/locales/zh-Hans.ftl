@@ -1785,6 +1785,7 @@ experiment-why-command-failed = 这一项的某个命令失败了。
 experiment-why-no-visitors = 没有访客。请加上 `load`；只有不含 `steps` 的文件，HTTP Service 才会默认有访客。
 experiment-why-no-workload = 没有工作负载受到影响。
 experiment-why-no-stop = 该工作负载没有任何容器被停止。
+experiment-why-no-container-exit = 工作负载没有任何容器被停止，而 `exitCode` 指的是容器。如果预期命令会失败，请写 `checkFailed: true`。
 experiment-why-no-check = 这个故障没有用来检查结果的命令。
 experiment-why-lasts = 故障仍在持续，所以代价没有终点。`for` 可以修复它。
 experiment-why-hidden = 同一时间有其他问题造成同样的损害。请先修复它，或把这一项排在更晚的时间。

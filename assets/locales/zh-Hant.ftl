@@ -1785,6 +1785,7 @@ experiment-why-command-failed = 這一項的某個指令失敗了。
 experiment-why-no-visitors = 沒有訪客。請加上 `load`；只有不含 `steps` 的檔案，HTTP Service 才會預設有訪客。
 experiment-why-no-workload = 沒有工作負載受到影響。
 experiment-why-no-stop = 該工作負載沒有任何容器被停止。
+experiment-why-no-container-exit = 工作負載沒有任何容器被停止，而 `exitCode` 指的是容器。若預期指令會失敗，請寫 `checkFailed: true`。
 experiment-why-no-check = 這個故障沒有用來檢查結果的指令。
 experiment-why-lasts = 故障仍在持續，所以代價沒有終點。`for` 可以修復它。
 experiment-why-hidden = 同一時間有其他問題造成同樣的損害。請先修復它，或把這一項排在更晚的時間。

@@ -144,7 +144,8 @@ pub(crate) fn judge(
     });
     add("exitCode", expected.exit_code.map(Code), About::Other, &|it, _| {
         let kill = it.kill.filter(|_| expected.exit_code == Some(0));
-        kill.or(it.stop).map(|stop| Code(stop.code)).ok_or(Unmeasured::NoStop)
+        let gap = if plan.is_some() { Unmeasured::NoStop } else { Unmeasured::NoContainerExit };
+        kill.or(it.stop).map(|stop| Code(stop.code)).ok_or(gap)
     });
     add("checkFailed", expected.check_failed.map(Flag), About::Commands, &|it, _| {
         if it.has(&HarmKind::CommandFailed) {

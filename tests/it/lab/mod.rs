@@ -3,6 +3,7 @@
 mod accounts;
 mod assumptions;
 mod attribution;
+mod author_mistakes;
 mod board;
 mod catalogue;
 mod command;

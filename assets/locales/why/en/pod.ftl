@@ -280,7 +280,10 @@ confused-by-service-links = The container { $container } fails: the kubelet sets
 needs-variable = The container { $container } fails: it needs the variable { $variable }, which is not set.
 bad-variable = The container { $container } fails with { $variable }={ $value }. Without that variable it works.
 bad-variable-source = The container { $container } fails with the value of { $variable } that it gets from { $object }. Without that variable it works.
-bad-mount = The container { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
+bad-mount = { $obstacle ->
+    [lost-found] The container { $container } requires an empty folder at { $path }, but the volume { $volume } contains lost+found. PGDATA must name a subfolder.
+    *[other] The container { $container } fails with the volume { $volume } at { $path }. With the image's own files there it works.
+    }
 bad-mount-source = The container { $container } fails with the files of { $object } at { $path }. With the image's own files there it works.
 complains-of-mount = The container { $container } reports an error about a file in { $path }, which comes from { $object }.
 read-only-mount = The container { $container } fails: it writes to { $path }, which is mounted read-only.

@@ -239,7 +239,10 @@ confused-by-service-links = 容器 { $container } 运行失败：kubelet 会为�
 needs-variable = 容器 { $container } 运行失败：它需要环境变量 { $variable }，但这个变量没有设置。
 bad-variable = { $container } 在 { $variable }={ $value } 时会失败；没有这个变量就正常。
 bad-variable-source = { $container } 用 { $object } 提供的 { $variable } 会失败；没有这个变量就正常。
-bad-mount = 卷 { $volume } 挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
+bad-mount = { $obstacle ->
+    [lost-found] { $container } 需要 { $path } 是空文件夹，但卷 { $volume } 里有 lost+found。PGDATA 必须指向子文件夹。
+    *[other] 卷 { $volume } 挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
+    }
 bad-mount-source = { $object } 的文件挂在 { $path } 时，{ $container } 会失败；用镜像自己的文件就正常。
 complains-of-mount = 容器 { $container } 报告 { $path } 里的文件有问题，这些文件来自 { $object }。
 read-only-mount = 容器 { $container } 运行失败：它要写入 { $path }，但这个路径是只读挂载的。

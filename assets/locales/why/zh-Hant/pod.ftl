@@ -239,7 +239,10 @@ confused-by-service-links = 容器 { $container } 執行失敗：kubelet 會替�
 needs-variable = 容器 { $container } 執行失敗：它需要環境變數 { $variable }，但這個變數沒有設定。
 bad-variable = { $container } 在 { $variable }={ $value } 時會失敗；沒有這個變數就正常。
 bad-variable-source = { $container } 用 { $object } 提供的 { $variable } 會失敗；沒有這個變數就正常。
-bad-mount =磁碟區 { $volume } 掛在 { $path } 時，{ $container } 會失敗；用映像檔自己的檔案就正常。
+bad-mount = { $obstacle ->
+    [lost-found] { $container } 需要 { $path } 是空資料夾，但磁碟區 { $volume } 裡有 lost+found。PGDATA 必須指向子資料夾。
+    *[other] 磁碟區 { $volume } 掛在 { $path } 時，{ $container } 會失敗；用映像檔自己的檔案就正常。
+    }
 bad-mount-source = { $object } 的檔案掛在 { $path } 時，{ $container } 會失敗；用映像檔自己的檔案就正常。
 complains-of-mount = 容器 { $container } 回報 { $path } 裡的檔案有問題，這些檔案來自 { $object }。
 read-only-mount = 容器 { $container } 執行失敗：它要寫入 { $path }，但這個路徑是唯讀掛載的。

@@ -192,6 +192,7 @@ fn reason_id(reason: Unmeasured) -> &'static str {
         Unmeasured::Unreached => "experiment-why-unreached",
         Unmeasured::NoWorkload => "experiment-why-no-workload",
         Unmeasured::NoStop => "experiment-why-no-stop",
+        Unmeasured::NoContainerExit => "experiment-why-no-container-exit",
         Unmeasured::NoCheck => "experiment-why-no-check",
         Unmeasured::NoAnswers => "experiment-why-no-answers",
         Unmeasured::NoData => "experiment-why-no-data",

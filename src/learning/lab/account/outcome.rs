@@ -79,6 +79,8 @@ pub enum Unmeasured {
     Unreached,
     NoWorkload,
     NoStop,
+    /// An entry that is no named failure expects an `exitCode`, which is that of a container.
+    NoContainerExit,
     NoCheck,
     NoAnswers,
     NoData,

@@ -60,6 +60,11 @@ pub enum PlanError {
     AmbiguousTarget { name: String, namespace: String },
     #[error("this failure affects the whole cluster, so it takes no target")]
     NeedlessTarget,
+    #[error(
+        "{name} has no ready Pod, so it does not identify a node; make it ready first, or use a \
+         target such as node/node-1"
+    )]
+    NoReadyPod { name: String },
     #[error("this failure needs {0}; {advice}", advice = .0.advice())]
     Lacks(#[from] Need),
 }
@@ -90,6 +95,7 @@ impl Plan {
         match sites.first() {
             _ if !plans.is_empty() => Ok(plans),
             None if failure.target == Target::Master => Err(Need::Master),
+            None if failure.target == Target::Node && survey.lacks_ready_pod() => Err(Need::Pod),
             first => Self::at(failure, cluster, first.copied().unwrap_or(&Site::default()))
                 .map(|it| vec![it]),
         }
@@ -109,6 +115,12 @@ impl Plan {
         }
 
         let survey = Survey::named(cluster, target)?;
+        if let Some(name) = target
+            && failure.target == Target::Node
+            && survey.lacks_ready_pod()
+        {
+            return Err(PlanError::NoReadyPod { name: name.to_owned() });
+        }
         Ok(Self::choices(failure, cluster, &survey, 1)?.swap_remove(0))
     }
 

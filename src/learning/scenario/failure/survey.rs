@@ -112,6 +112,11 @@ impl Survey {
         self.sites.iter().find(|site| site.service.is_some())
     }
 
+    /// Whether it is limited to an object other than a node, to which no ready Pod belongs.
+    pub(super) fn lacks_ready_pod(&self) -> bool {
+        self.sites.is_empty() && self.around.is_some_and(|kind| kind != Kind::Node)
+    }
+
     /// The path that the readiness probe of its first Pod asks for.
     pub(crate) fn readiness_path(&self) -> Option<&str> {
         let probe = self.sites.first()?.container().ok()?.readiness_probe.as_ref()?;

@@ -16,6 +16,8 @@ use crate::origins::{Origins, items, pointer_step, set_ups};
 pub(crate) const EXAMPLE: &str = "for example: {deployment/web: {ready: 2}, pvc/data: Bound}";
 /// podlab's own limit. The conditions are joined into one expression, whose depth is limited.
 const CONDITIONS_MAX: usize = 50;
+/// Keys with which authors try to say that the API server is down, as in `{kubectl: fails}`.
+const PROGRAMS: [&str; 4] = ["kubectl", "apiserver", "api-server", "kube-apiserver"];
 
 /// Something that has to be true of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,8 +87,20 @@ impl ConditionReader<'_> {
             return Err(flaw(pointer, format!("a check has at most {CONDITIONS_MAX} conditions")));
         }
         let condition = Condition::new(self.object, &self.target, field.unwrap_or("status"), value);
-        self.conditions.push(condition.map_err(|message| flaw(pointer, message))?);
+        self.conditions.push(condition.map_err(|message| flaw(pointer, self.explain(message)))?);
         Ok(())
+    }
+
+    /// An object may have one of these names, so only a condition that is invalid anyway is refused.
+    fn explain(&self, error: String) -> String {
+        if !PROGRAMS.contains(&self.object) {
+            return error;
+        }
+        format!(
+            "a check reads objects, and cannot test `{}` itself; to expect that a command fails, write \
+             the entry {{at: 10s, run: [kubectl get nodes], expect: {{checkFailed: true}}}}",
+            self.object
+        )
     }
 }
 

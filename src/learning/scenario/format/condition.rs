@@ -126,6 +126,9 @@ impl Condition {
 fn describe(target: &Target, name: &str, field: &Field) -> Result<FieldPath, String> {
     let kinds = field.kinds_of(target);
     let value_type = match field {
+        Field::Path(_) if matches!(name, "log" | "logs") && has_logs(target) => {
+            return Err(advice_on_logs(target));
+        }
         Field::Path(path) => {
             let mut tried = kinds.iter().map(|kind| FieldPath::resolve(*kind, path));
             return match target.kind {
@@ -155,6 +158,20 @@ fn describe(target: &Target, name: &str, field: &Field) -> Result<FieldPath, Str
     }
 }
 
+fn has_logs(target: &Target) -> bool {
+    target.kind.is_none_or(|kind| Field::Pending.applies_to(kind))
+}
+
+fn advice_on_logs(target: &Target) -> String {
+    let namespace = String::from_iter(target.namespace.iter().map(|name| format!("-n {name} ")));
+    let kind = target.kind.map_or("deployment", |kind| kind.info().singular);
+    format!(
+        "a check cannot read logs; write the entry {{at: 10s, run: [\"kubectl {namespace}logs \
+         {kind}/{} | grep TEXT\"], expect: {{checkFailed: false}}}}",
+        target.name
+    )
+}
+
 fn computed_names(kind: Kind) -> Vec<&'static str> {
     let own = Field::COMPUTED.into_iter().filter(|(_, field)| field.applies_to(kind));
     own.map(|(name, _)| name).collect()
@@ -175,7 +192,9 @@ fn offer(kind: Kind) -> String {
 
 /// Improves the error about a path that may be a computed field, or may lack its beginning.
 fn with_guess(kind: Kind, name: &str, error: String) -> String {
-    let longer = ["spec", "status", "metadata"].map(|start| format!("{start}.{name}"));
+    let mut longer =
+        Vec::from(["spec", "status", "metadata"].map(|start| format!("{start}.{name}")));
+    longer.push(format!("status.{name}Replicas"));
     let complete = longer.iter().find(|path| FieldPath::resolve(kind, path).is_ok());
     let guess =
         complete.map(String::as_str).or_else(|| suggest::closest(name, computed_names(kind)));

@@ -31,7 +31,12 @@ findings! {
             variable: String,
             object: ObjectKey,
         },
-        "bad-mount" => BadMount { container: String, volume: String, path: String },
+        "bad-mount" => BadMount {
+            container: String,
+            volume: String,
+            path: String,
+            obstacle: &'static str,
+        },
         "bad-mount-source" => BadFiles { container: String, object: ObjectKey, path: String },
         "complains-of-mount" => Named { container: String, object: ObjectKey, path: String },
         "read-only-mount" => ReadOnlyMount { container: String, path: String },
@@ -362,12 +367,20 @@ impl Search<'_> {
             .remedy(remedy)
     }
 
+    fn is_refused_as_data_folder(&self, path: &str) -> bool {
+        self.instance.env.get("PGDATA").is_some_and(|folder| folder == path)
+            && self.instance.log.lines().any(|line| line.text.contains("lost+found"))
+    }
+
     /// A volume either brings bad files, or hides good ones.
     fn bad_mount(&self, volume: &str, path: &str, field: Field) -> Verdict {
         let container = self.member.name();
         let path = path.to_owned();
         let Some(object) = source_of(self.member, volume) else {
-            let finding = VariationFinding::BadMount { container, volume: volume.to_owned(), path };
+            let volume = volume.to_owned();
+            let obstacle =
+                if self.is_refused_as_data_folder(&path) { "lost-found" } else { "unknown" };
+            let finding = VariationFinding::BadMount { container, volume, path, obstacle };
             let advice = Remedy::advice(VariationFinding::CorrectMount {});
             let verdict = self.found(finding, field.child("mountPath")).remedy(advice);
             return self.with_data_folder(verdict);
