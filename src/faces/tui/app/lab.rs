@@ -3,7 +3,7 @@
 use podlab_app::action::View;
 use podlab_app::dashboard::prevent;
 use podlab_app::guidance::suggestion;
-use podlab_app::lab::saving::{Saved, has_typed_changes};
+use podlab_app::lab::saving::{Saved, experiment_in_focus, has_typed_changes};
 use podlab_app::lab::state::{Lab, LabCommand, Notice, Shown};
 use podlab_app::lab::{board, fix_tests, typed};
 use podlab_app::locale::{LocaleExt, minutes_and_seconds};
@@ -50,7 +50,7 @@ pub(crate) fn execute(ui: &mut Ui, command: LabCommand) {
         }
         LabCommand::Edit => return experiment::edit(ui),
         LabCommand::RestoreEdits => return experiment::restore_edits(ui),
-        LabCommand::RunAgain if active.view().lab.programme().is_some() => {
+        LabCommand::RunAgain if experiment_in_focus(&active.view().lab).is_some() => {
             return experiment::run_again(ui);
         }
         LabCommand::ApplyProtection if chosen.is_none() => {
@@ -147,7 +147,8 @@ pub(super) fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
     let filter = SecretFilter::new(origin, active.session.cluster());
     let written = computer.destination.write(&name, text.as_bytes(), &filter)?;
     let folder = computer.destination.name(locale);
-    let is_of_failure = what == Saved::Experiment && active.view().lab.programme().is_none();
+    let is_of_failure =
+        what == Saved::Experiment && experiment_in_focus(&active.view().lab).is_none();
     if is_of_failure || folder.is_none() {
         let bytes = written.content().to_vec();
         computer.note_saved(&name, &bytes);

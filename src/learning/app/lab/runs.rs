@@ -2,6 +2,7 @@
 
 use podlab_lab::{Difference, LiveRun, Range, RunRow, RunTable, Runs};
 use podlab_model::ObjectKey;
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{Cost, Plan};
 use podlab_session::Cluster;
 
@@ -68,7 +69,11 @@ pub(super) fn last_result(locale: &Locale, runs: &Runs, failure: &str) -> Option
 pub(crate) fn edits(locale: &Locale, live: &LiveRun, cluster: &Cluster) -> Option<String> {
     let is_running = live.last_failure().is_none_or(|item| !item.is_over())
         || live.last_repair().is_some_and(|item| !item.is_final());
-    let plan = live.runs().last_plan().filter(|_| !is_running)?;
+    // There, `again` would restart the experiment without the changes.
+    let plays_timeline = live
+        .timeline()
+        .is_some_and(|played| is_stepless(&played.scenario) && !played.items.is_empty());
+    let plan = live.runs().last_plan().filter(|_| !is_running && !plays_timeline)?;
     let changes = differences(locale, &live.runs().edits(cluster), plan);
     (!changes.is_empty()).then(|| locale.sentence("lab-edited", &[("changes", &changes)]))
 }

@@ -1,9 +1,10 @@
 //! What can be saved of an experiment, or of a failure in the lab: a file that runs it, or its report.
 
-use podlab_lab::{Fact, LabError, saved_steps, variant};
+use podlab_lab::{Fact, LabError, Programme, saved_steps, variant};
 use podlab_session::past::Past;
 
 use super::chart::Chart;
+use super::state::Lab;
 use super::{draft, report_file};
 use crate::locale::Locale;
 use crate::state::active_session::ActiveSession;
@@ -16,10 +17,17 @@ pub enum Saved {
     Steps,
 }
 
+/// The experiment that `again`, `save` and `report` apply to. `None` if they apply to the user's last
+/// failure, as they do wherever no timeline is played.
+#[must_use]
+pub fn experiment_in_focus(lab: &Lab) -> Option<&Programme> {
+    lab.programme().filter(|played| !played.items.is_empty() || lab.plan().is_none())
+}
+
 impl Saved {
     /// The names to try in turn. `None` if nothing has happened that could be saved.
     pub fn names(self, active: &ActiveSession) -> Option<impl Iterator<Item = String>> {
-        let stem = match active.view.lab.programme() {
+        let stem = match experiment_in_focus(&active.view.lab) {
             _ if self == Self::Steps => {
                 active.view.lab.live.actions().next()?;
                 active.session.scenario().name()
@@ -47,7 +55,7 @@ impl Saved {
         match self {
             Self::Report => Ok(report(active, locale)),
             Self::Steps => saved_steps::write(session, file.trim_end_matches(".yaml")).map(Some),
-            Self::Experiment if active.view.lab.programme().is_some() => {
+            Self::Experiment if experiment_in_focus(&active.view.lab).is_some() => {
                 Ok(Some(draft::text(session)))
             }
             Self::Experiment => {
@@ -67,7 +75,7 @@ impl Saved {
 }
 
 fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
-    let page = if let Some(played) = active.view.lab.programme() {
+    let page = if let Some(played) = experiment_in_focus(&active.view.lab) {
         let start = Past::at_arrival(&active.session);
         let variants = active.view.dashboard.fixes.variants();
         let mut page = played
