@@ -56,7 +56,7 @@ fn bad_input_for_the_lab_is_reported() {
         ("lab", "the app needs a terminal"),
         ("play", "the app needs a terminal"),
         ("lab --speed 0", "between 0.1 and 1000"),
-        ("lab pending", "unexpected argument"),
+        ("lab pending", "`podlab play` takes the name of a scenario or a failure"),
     ] {
         let (code, output) = podlab(folder.path(), line);
         assert!(code == 2 && output.contains(message), "{line}: {output}");

@@ -1,7 +1,7 @@
 //! The arguments of commands, as `podlab help COMMAND` shows them.
 
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
@@ -61,6 +61,24 @@ pub struct Play {
 }
 
 impl Play {
+    /// The arguments of `podlab play PATH`.
+    pub(super) fn of_path(path: &Path, fetch: FetchOptions) -> Self {
+        Self {
+            scenario: Some(path.to_string_lossy().into_owned()),
+            fetch,
+            origin: super::import::Origin::default(),
+            restart: false,
+            resume: None,
+            plain: false,
+            seed: 1,
+            speed: 1.0,
+            serve: false,
+            files: None,
+            make_up: false,
+            way: Vec::new(),
+        }
+    }
+
     /// Whether nothing says what to open. `--plain` alone lists the lessons.
     pub(super) fn defaults_to_lab(&self) -> bool {
         self.scenario.is_none() && self.resume.is_none() && !self.origin.is_given() && !self.plain

@@ -21,8 +21,9 @@ pub(crate) struct CommandLine {
     /// The command to run. Without one, podlab opens its home screen.
     #[command(subcommand)]
     pub(crate) command: Option<Command>,
-    /// A course or a folder of lessons to add to the home screen.
-    #[arg(value_name = "FOLDER")]
+    /// Manifests to open in the lab, a scenario file to play, or a course or a folder of scenarios
+    /// to add to the home screen.
+    #[arg(value_name = "PATH")]
     pub(crate) folder: Option<PathBuf>,
     #[command(flatten)]
     pub(crate) fetch: FetchOptions,
@@ -35,7 +36,7 @@ pub(crate) struct CommandLine {
 /// What the program can do.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Open the lab: break a running cluster by hand, and see what happens
+    /// Open the lab: break a small shop or your own application by hand, and see what happens
     Lab(crate::lab_command::Lab),
     /// Open a lesson, experiment or failure in the app
     Play(Play),

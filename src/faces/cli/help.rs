@@ -34,7 +34,7 @@ const MAIN: Group = Group {
     topic: None,
     heading: "Commands",
     entries: &[
-        entry("lab", "Break a running cluster by hand", ""),
+        entry("lab", "Break a demo shop or your manifests", ""),
         entry("play", "Open a lesson, experiment or failure", "first-pod"),
         entry("break", "Inject one failure and report on it", "sigterm"),
         entry("run", "Run a scenario or your manifests", "bad-day"),
@@ -153,7 +153,7 @@ pub(super) fn with_overview(mut program: Command) -> Command {
 
     program.help_template(format!(
         "{{about}}\n\n{{usage-heading}} {{usage}}\n\n{}:\n{commands}\n\
-         Without a command, podlab opens its home screen. FOLDER adds your own lessons.\n\n\
+         podlab alone opens the home screen. PATH opens your manifests or scenarios.\n\n\
          Options:\n      --lang <LANG>  Language: en, zh-Hant or zh-Hans\n  \
          -h, --help         Print help\n  -V, --version      Print version\n\n\
          More commands:         podlab help {}\nOptions of a command:  podlab help COMMAND\n",

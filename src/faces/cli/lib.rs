@@ -246,7 +246,12 @@ fn dispatch(
     let own_words = language.map(LanguageTag::own_words);
     fetch::fetch_for(&line, err)?;
 
-    let Some(command) = line.command else { return play::home(line.folder.as_slice(), language) };
+    let Some(command) = line.command else {
+        return match &line.folder {
+            Some(path) => play::path(path, line.fetch, language, out),
+            None => play::home(&[], language),
+        };
+    };
     match names::with_fitting_verb(command)? {
         Command::Replay(args) => replay::replay(&args, language),
         Command::Grade(args) => grade::grade(&args, own_words, out),
@@ -256,7 +261,10 @@ fn dispatch(
         Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),
         Command::Join(args) => class::join::join(&args, language, out),
-        Command::Lab(args) => play::lab(&args.into(), language, out),
+        Command::Lab(mut args) => match args.path.take() {
+            Some(path) => play::own_lab(&path, &args.into(), language, out),
+            None => play::lab(&args.into(), language, out),
+        },
         Command::Play(args) if args.defaults_to_lab() => play::lab(&args, language, out),
         Command::Play(args) => match names::failure_to_play(&args) {
             Some(failure) => play::failure(failure, args, language, out),

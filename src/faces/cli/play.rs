@@ -11,13 +11,13 @@ use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
 use podlab_import::Dump;
-use podlab_import::as_written::{self, Way};
+use podlab_import::as_written::{self, Machines, Way};
 use podlab_scenario::bundle::references;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size, catalog};
-use podlab_session::ProgressStore;
 use podlab_session::attempt::Attempt;
+use podlab_session::{ProgressStore, quoted};
 use podlab_tui::app::clipboard::{self, Clipboard};
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
@@ -40,7 +40,7 @@ use super::next_steps::NextSteps;
 use super::own_folder::{DiskFolder, Selection};
 use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
-use super::runnable::Runnable;
+use super::runnable::{self, Runnable};
 use super::scenario_files::ScenarioFiles;
 use super::start_folder::CurrentFolder;
 use super::terminal::TerminalGuard;
@@ -113,9 +113,74 @@ pub fn play(
     let locale = Locale::new(language.map(LanguageTag::own_words).unwrap_or_default());
     let (files, runnable) =
         WatchedFiles::while_loading(|visits| Runnable::open(name, &locale, visits));
+    play_runnable(&runnable?, files, args, language, out)
+}
+
+/// `podlab PATH`: plays a scenario file, opens manifests in the lab, and lists anything else at home.
+pub(super) fn path(
+    path: &Path,
+    fetch: FetchOptions,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    let is_listed = if path.is_dir() {
+        sources::offers_lessons(path) || killercoda::is_meant(path)
+    } else {
+        !path.exists() || runnable::is_index(path)
+    };
+    if is_listed {
+        return home(&[path.to_owned()], language);
+    }
+
+    let (files, runnable) = load_for_lab(path, language);
+    play_runnable(&runnable?, files, &args::Play::of_path(path, fetch), language, out)
+}
+
+/// `podlab lab PATH`: opens manifests on the lab's machines.
+pub(super) fn own_lab(
+    path: &Path,
+    args: &args::Play,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
+    check_speed(args.speed)?;
+    let shown = path.to_string_lossy();
+    if !path.exists() {
+        return Err(Failure::input(format!(
+            "{shown}: no such file or folder; `podlab lab` takes your manifests, and `podlab play` \
+             takes the name of a scenario or a failure"
+        )));
+    }
+
+    let (files, runnable) = load_for_lab(path, language);
     let runnable = runnable?;
+    if !runnable.is_of_manifests {
+        return Err(Failure::input(format!(
+            "{shown} is a scenario, which defines its own cluster; open it with `podlab play {}`",
+            quoted(&shown)
+        )));
+    }
+    play_runnable(&runnable, files, args, language, out)
+}
+
+fn load_for_lab(
+    path: &Path,
+    language: Option<LanguageTag>,
+) -> (WatchedFiles, Result<Runnable, Failure>) {
+    let locale = Locale::new(language.map(LanguageTag::own_words).unwrap_or_default());
+    WatchedFiles::while_loading(|visits| Runnable::at(path, Machines::Lab, &locale, visits))
+}
+
+/// `files` are those that it was loaded from.
+fn play_runnable(
+    runnable: &Runnable,
+    files: WatchedFiles,
+    args: &args::Play,
+    language: Option<LanguageTag>,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     let mut app = if runnable.is_of_manifests {
-        app_for_manifests(&runnable, args, language, out)?
+        app_for_manifests(runnable, args, language, out)?
     } else {
         opened_app(Some(Arc::clone(&runnable.scenario)), None, args, language)?
     };
@@ -151,6 +216,7 @@ fn app_for_manifests(
         progress_line::during(app.language(), || app.open(Arc::clone(&runnable.scenario)));
     opened.map_err(Failure::input)?;
     app.settle();
+    dashboard::offer_additions(&mut app);
     if let Some(folder) = &args.files {
         computer::follow_folder(&mut app, Box::new(DiskFolder::open(folder)?));
     }
@@ -399,8 +465,14 @@ pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
 fn reload(app: &mut App) -> WatchedFiles {
     let Some(path) = saved_file::path(app) else { return WatchedFiles::default() };
     let locale = Locale::new(app.language());
-    let (files, saved) =
-        WatchedFiles::while_loading(|visits| Runnable::open(&path, &locale, visits));
+    let is_in_lab = app.session().is_some_and(|session| catalog::is_own_lab(session.scenario()));
+    let (files, saved) = WatchedFiles::while_loading(|visits| {
+        if is_in_lab {
+            Runnable::at(Path::new(&*path), Machines::Lab, &locale, visits)
+        } else {
+            Runnable::open(&path, &locale, visits)
+        }
+    });
 
     let saved = saved.map(|runnable| runnable.scenario).map_err(|failure| failure.to_string());
     saved_file::reload(app, &path, saved);

@@ -1,15 +1,15 @@
-//! What `podlab run` and `podlab play` open: a scenario, or plain manifests as an experiment.
+//! What `podlab run`, `podlab play` and `podlab lab` open: a scenario, or plain manifests as an experiment.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::{Locale, LocaleExt};
-use podlab_import::as_written::{self, Experiment, Way, is_for_kubectl};
+use podlab_import::as_written::{self, Experiment, Machines, Way, is_for_kubectl};
 use podlab_model::yaml;
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::experiment::is_stepless_text;
 use podlab_scenario::lint::{Severity, lint_manifests};
-use podlab_scenario::{Folder, Scenario, Size, load_in};
+use podlab_scenario::{Folder, Scenario, Size, catalog, load_in};
 
 use super::disk_folder::{self, Visits};
 use super::failure::Failure;
@@ -35,10 +35,21 @@ impl Runnable {
     /// The files that are read are noted in `visits`.
     pub(super) fn open(name: &str, locale: &Locale, visits: &Visits) -> Result<Self, Failure> {
         let Some(path) = own_path(name)? else { return Ok(Self::of(sources::scenario(name)?)) };
-        visits.note(&path);
+        Self::at(&path, Machines::Default, locale, visits)
+    }
+
+    /// Opens a file or folder, even if a built-in scenario has its name. A scenario file brings its
+    /// own machines.
+    pub(super) fn at(
+        path: &Path,
+        machines: Machines,
+        locale: &Locale,
+        visits: &Visits,
+    ) -> Result<Self, Failure> {
+        visits.note(path);
         if path.is_dir() {
-            let mut runnable = Self::of_folder(&path, locale, visits)?;
-            if let Some(files) = experiments_beside_manifests(&path) {
+            let mut runnable = Self::of_folder(path, machines, locale, visits)?;
+            if let Some(files) = experiments_beside_manifests(path) {
                 let names = files.join(", ");
                 runnable.notes.push(locale.sentence("manifests-experiments", &[("names", &names)]));
             }
@@ -46,16 +57,12 @@ impl Runnable {
         }
 
         // A pipe can be read only once.
-        let file = LessonFile::read(&path, Some(visits.clone()))?;
-        if repository::stands_for_folder(&path) && !is_lesson(file.text.as_bytes()) {
-            Self::of_folder(&path, locale, visits)
+        let file = LessonFile::read(path, Some(visits.clone()))?;
+        if repository::stands_for_folder(path) && !is_lesson(file.text.as_bytes()) {
+            Self::of_folder(path, machines, locale, visits)
         } else if is_for_kubectl(file.text.as_bytes()) && !mistakes::is_of_chaos_tool(&file.text) {
-            Self::of_manifests(
-                &path,
-                &Repository::of_file(&path, file.text.into_bytes()),
-                locale,
-                visits,
-            )
+            let repository = Repository::of_file(path, file.text.into_bytes());
+            Self::of_manifests(path, &repository, machines, locale, visits)
         } else {
             Ok(Self::of(sources::sized(&file.scenario()?, Size::Full)?))
         }
@@ -65,16 +72,22 @@ impl Runnable {
         Self { scenario, is_of_manifests: false, notes: Vec::new(), skipped: Vec::new() }
     }
 
-    fn of_folder(path: &Path, locale: &Locale, visits: &Visits) -> Result<Self, Failure> {
+    fn of_folder(
+        path: &Path,
+        machines: Machines,
+        locale: &Locale,
+        visits: &Visits,
+    ) -> Result<Self, Failure> {
         let repository = Repository::open_with(path, Some(visits));
         visits.keep_only(may_get_manifests);
         visits.note(path);
-        Self::of_manifests(path, &repository?, locale, visits)
+        Self::of_manifests(path, &repository?, machines, locale, visits)
     }
 
     fn of_manifests(
         path: &Path,
         repository: &Repository,
+        machines: Machines,
         locale: &Locale,
         visits: &Visits,
     ) -> Result<Self, Failure> {
@@ -90,7 +103,12 @@ impl Runnable {
         }
 
         let shown = path.display().to_string();
-        let mut experiment = way.experiment(&scenario_name(path), "");
+        let mut name = scenario_name(path);
+        // The app recognises the shop by this name.
+        if machines == Machines::Lab && name == catalog::LAB {
+            name = "my-lab".to_owned();
+        }
+        let mut experiment = way.experiment_on(machines, &name, "");
         experiment.document["spec"]["title"] = shown.clone().into();
 
         let root = repository.root.display().to_string();
@@ -117,8 +135,7 @@ impl Runnable {
 pub(super) fn own_path(name: &str) -> Result<Option<PathBuf>, Failure> {
     let path = Path::new(name);
     if path.exists() && !path.is_dir() {
-        let is_index = path.ends_with("index.json") || course_folder::at(path).is_some();
-        return Ok((!is_index).then(|| path.to_owned()));
+        return Ok((!is_index(path)).then(|| path.to_owned()));
     }
 
     if path.is_dir() && super::killercoda::is_meant(path) {
@@ -132,6 +149,11 @@ pub(super) fn own_path(name: &str) -> Result<Option<PathBuf>, Failure> {
         }
         None => (path.is_dir() && !sources::offers_lessons(path)).then(|| path.to_owned()),
     })
+}
+
+/// Whether a file stands for a course, or for a folder in Killercoda's format.
+pub(super) fn is_index(file: &Path) -> bool {
+    file.ends_with("index.json") || course_folder::at(file).is_some()
 }
 
 /// Returns the scenario files of a folder of manifests, if all of them are experiments. Saving an

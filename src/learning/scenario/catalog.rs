@@ -2,8 +2,10 @@
 
 use std::sync::{Arc, LazyLock, OnceLock};
 
+use serde_json::{Value, json};
+
 use podlab_engine::Sort;
-use podlab_model::yaml::Place;
+use podlab_model::yaml::{self, Place};
 
 use super::course::Course;
 use super::incident::{self, IncidentError, IncidentName};
@@ -138,6 +140,29 @@ pub fn is_own_sandbox(scenario: &Scenario) -> bool {
 
 pub const LAB: &str = "lab";
 const LAB_TEXT: &str = include_str!("../../../assets/lab.yaml");
+
+/// Marks a scenario that runs the user's own application on the lab's machines.
+pub const OWN_LAB_LABEL: &str = "podlab.dev/own-lab";
+
+/// Whether `podlab lab PATH` has made this scenario.
+#[must_use]
+pub fn is_own_lab(scenario: &Scenario) -> bool {
+    scenario.label(OWN_LAB_LABEL).is_some()
+}
+
+/// The lab's masters, nodes and network as a `spec.cluster`. The nodes have these images in place of
+/// the shop's.
+#[must_use]
+pub fn lab_machines(images: &Value) -> Value {
+    let documents = yaml::read("lab.yaml", LAB_TEXT).expect("a test loads it");
+    let lab = &documents[0].value["spec"]["cluster"];
+
+    let mut nodes = lab["nodes"].clone();
+    for node in nodes.as_array_mut().expect("the lab lists its nodes") {
+        node["images"] = images.clone();
+    }
+    json!({"controlPlanes": lab["controlPlanes"], "nodes": nodes, "network": lab["network"]})
+}
 
 pub const HARDEN: &str = "harden";
 /// The lesson with the shop of the lab put in, so that its text is whole, as attempts store it.

@@ -42,6 +42,16 @@ const STORY: [(&str, &str); 3] = [
     ("zh-Hans", "这是一个实验。故障会自行发生，第一个视图会列出它们。"),
 ];
 
+/// The same for `podlab lab PATH`.
+const OWN_LAB_STORY: [(&str, &str); 3] = [
+    (
+        "en",
+        "Your application runs on the lab's machines. Break any part of it, and see what happens.",
+    ),
+    ("zh-Hant", "你的應用程式在實驗室的機器上執行。弄壞其中任何一部分，看看會發生什麼事。"),
+    ("zh-Hans", "你的应用在实验室的机器上运行。弄坏其中任何一部分，看看会发生什么。"),
+];
+
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Defaults {
     waits_for_pods: bool,
@@ -123,7 +133,9 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
     if spec.title.is_empty() {
         spec.title = Text::Plain(file.metadata.name.clone());
     }
-    let say = Text::ByLanguage(STORY.map(|(tag, text)| (tag.to_owned(), text.to_owned())).into());
+    let is_own_lab = file.metadata.labels.contains_key(catalog::OWN_LAB_LABEL);
+    let story = if is_own_lab { OWN_LAB_STORY } else { STORY };
+    let say = Text::ByLanguage(story.map(|(tag, text)| (tag.to_owned(), text.to_owned())).into());
     spec.steps = vec![Step { say, ..Step::default() }];
     spec.defaults = Some(Defaults {
         waits_for_pods: written.get("settle").is_none(),

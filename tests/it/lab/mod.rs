@@ -15,6 +15,7 @@ mod live_edits;
 mod one_engine;
 mod overlap;
 mod own_applications;
+mod own_lab;
 mod pinned_json;
 mod plain_checks;
 mod plain_manifests;

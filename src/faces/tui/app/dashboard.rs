@@ -3,6 +3,7 @@
 
 use podlab_app::action::{Action, TimeCommand, View};
 use podlab_app::dashboard::actions::{self, Effect};
+use podlab_app::dashboard::additions::{self, Addition};
 use podlab_app::dashboard::fixes::{self, Next};
 use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
@@ -31,6 +32,13 @@ pub fn inject(app: &mut super::App, failure: &str) {
     let command = Command::Inject(failure.to_owned());
     app.ui.execute(UiCommand::Dashboard(command));
     app.settle();
+}
+
+/// Tells the user if their own application lacks a quota or a PVC.
+pub fn offer_additions(app: &mut super::App) {
+    if let Some(offer) = with_scene(&app.ui, additions::offer).flatten() {
+        app.ui.notifier.show(offer, Meaning::Accent);
+    }
 }
 
 pub(crate) fn is_shown(ui: &Ui) -> bool {
@@ -155,6 +163,13 @@ pub(super) fn focus_cluster(ui: &mut Ui) {
 
 /// The numbers stay in sight while the shell has the focus, so `1` and enter works there too.
 pub(super) fn take_line(ui: &mut Ui, line: &str) -> bool {
+    if let ["add", word] = Vec::from_iter(line.split_whitespace())[..]
+        && let Some(addition) = Addition::named(word).filter(|_| is_shown(ui))
+    {
+        execute(ui, Command::Add(addition));
+        return true;
+    }
+
     let mut signs = line.chars();
     let sign = signs.next().filter(|_| signs.next().is_none() && is_shown(ui));
     let Some(action) = sign.and_then(|sign| keys::of_sign(ScreenName::Dashboard, sign)) else {
@@ -172,6 +187,7 @@ pub(crate) fn execute(ui: &mut Ui, command: Command) {
         Command::Numbered(number) => act(ui, |scene| actions::choose(scene, number)),
         Command::Scale { is_up } => act(ui, |scene| actions::scale(scene, is_up)),
         Command::Inject(failure) => act(ui, |scene| actions::inject_named(scene, &failure)),
+        Command::Add(addition) => add(ui, addition),
         Command::Repair => act(ui, |scene| {
             let repair = repair::of(scene).ok_or_else(|| repair::refusal(scene))?;
             Ok(repair.into_command())
@@ -253,6 +269,18 @@ fn act(ui: &mut Ui, effect_of: impl FnOnce(&Scene<'_>) -> Effect) {
         }
         Some((Err(reason), _)) => ui.notifier.show(reason, Meaning::Warning),
         None => {}
+    }
+}
+
+fn add(ui: &mut Ui, addition: Addition) {
+    let mut has_started = false;
+    act(ui, |scene| addition.effect(scene).inspect(|_| has_started = true));
+
+    // If a command fails or hangs, the History says so.
+    ui.in_session(|active| active.refresh());
+    let confirmation = with_scene(ui, |scene| addition.confirmation(scene)).flatten();
+    if let Some(text) = confirmation.filter(|_| has_started) {
+        ui.notifier.show(text, Meaning::Good);
     }
 }
 

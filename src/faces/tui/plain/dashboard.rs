@@ -2,6 +2,7 @@
 
 use podlab_app::action::Action;
 use podlab_app::context::Context;
+use podlab_app::dashboard::additions::Addition;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::Status;
 use podlab_app::dashboard::{Command, actions, keys, objects};
@@ -49,6 +50,7 @@ impl<'l> Request<'l> {
             ("actions", "") => Self::Actions,
             ("headline", "") => Self::Headline,
             ("chart", "") => Self::Chart,
+            ("add", word) => Self::Key(Command::Add(Addition::named(word)?)),
             ("0" | "1" | "2" | "3" | "4" | "9" | "+" | "-", "") => {
                 match keys::of_sign(ScreenName::Dashboard, word.chars().next()?)? {
                     Action::Dashboard(command) => Self::Key(command),

@@ -1,8 +1,10 @@
 //! What `/` lists besides the failures: the views, and the commands of the session.
 
 use podlab_scenario::experiment::is_stepless;
+use podlab_scenario::failure::Need;
 
 use super::Command;
+use super::additions::Addition;
 use super::scene::Scene;
 use crate::action::{Action, View};
 use crate::context::Context;
@@ -15,6 +17,25 @@ use crate::tab::Tab;
 pub(crate) struct Entry {
     pub(crate) label: String,
     pub(crate) choice: Choice,
+}
+
+impl Entry {
+    fn to_add(scene: &Scene<'_>, addition: Addition) -> Self {
+        let choice = Choice::Action(Action::Dashboard(Command::Add(addition)));
+        Self { label: addition.label(scene), choice }
+    }
+}
+
+/// What the user's own application lacks for one of the main subjects.
+pub(crate) fn of_additions(context: &Context<'_>) -> Vec<Entry> {
+    let Some(scene) = Scene::of(context) else { return Vec::new() };
+    Addition::missing(&scene).into_iter().map(|addition| Entry::to_add(&scene, addition)).collect()
+}
+
+/// The addition that makes a failure with this need possible.
+pub(crate) fn for_need(context: &Context<'_>, need: Need) -> Option<Entry> {
+    let scene = Scene::of(context)?;
+    Some(Entry::to_add(&scene, Addition::for_need(&scene, need)?))
 }
 
 pub(crate) fn of_views(context: &Context<'_>) -> Vec<Entry> {

@@ -15,6 +15,7 @@
 //! | [`history`] | what was done, and what each action was measured to cause |
 //! | [`chart`] [`timeline`] | the lanes of a problem or an action; the events of the whole session |
 //! | [`actions`] `scaling` [`repair`] | what the keys `1` to `4`, `+`, `-` and `0` do to the selection |
+//! | [`additions`] | the quota or PVC that is offered to an application without one |
 //! | [`fixes`] [`prevent`] | the fix that `9` tries; all tested fixes side by side |
 //! | [`narration`] [`ending`] | what a scenario says at each step; its results |
 //! | [`keys`] | which key stands for which [`Command`], and the keys that the footer and the help offer |
@@ -23,6 +24,7 @@
 //! | [`menu`] | the views and the commands that `/` lists below the failures |
 
 pub mod actions;
+pub mod additions;
 mod cache;
 pub mod chart;
 pub mod echo;
@@ -58,6 +60,7 @@ pub enum Command {
     },
     /// A failure by its name, on its likeliest target.
     Inject(String),
+    Add(additions::Addition),
     Repair,
     /// Apply a tested fix, and inject the same failure again.
     Fix,

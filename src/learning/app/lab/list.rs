@@ -209,6 +209,7 @@ impl List {
                     Err(_) if repairs_first(context) && is_lab(context) => Choice::RepairAndBreak(
                         next(self.plans.borrow().object.as_ref().map(words::target)),
                     ),
+                    Err(need) if let Some(entry) = addition_for(context, need) => entry.choice,
                     Err(_) => can_open_lab(context).then_some(Choice::OpenLab)?,
                 }
             }
@@ -323,8 +324,9 @@ impl List {
             first.retain(|row| !undone_anyway(row));
         }
         let first = Vec::from_iter(first.into_iter().map(Row::Fault));
-        let mut entries = Vec::new();
+        let (mut additions, mut entries) = (Vec::new(), Vec::new());
         if is_on_dashboard(context) {
+            additions = menu::of_additions(context);
             entries = vec![
                 (Section::Views, menu::of_views(context)),
                 (Section::Session, menu::of_session(context, active)),
@@ -343,9 +345,9 @@ impl List {
             let is_found = |entry: &menu::Entry| {
                 words.split_whitespace().all(|word| entry.label.to_lowercase().contains(word))
             };
-            let entries = entries
+            let entries = additions
                 .into_iter()
-                .flat_map(|(_, entries)| entries)
+                .chain(entries.into_iter().flat_map(|(_, entries)| entries))
                 .filter(is_found)
                 .map(Row::Entry);
             let faults = faults.into_iter().map(Row::Fault);
@@ -364,6 +366,7 @@ impl List {
         let mut rows =
             Vec::from_iter((has_history && self.around.is_none()).then_some(Row::History));
         rows.extend(live.broken().rev().filter(|_| is_open).map(Row::Repair).chain(first));
+        rows.extend(additions.into_iter().map(Row::Entry));
 
         self.add_own_rows(context, &mut failures, &faults, &mut rows);
         let faults = (Section::Faults, faults.into_iter().map(Row::Fault).collect());
@@ -518,7 +521,12 @@ impl List {
             Err(need) => {
                 let mut sentences =
                     vec![Sentence::new(words::needs(context.locale, need), Meaning::Warning)];
-                if can_open_lab(context) {
+                if let Some(entry) = addition_for(context, need) {
+                    let offer =
+                        context.sentence("dashboard-add-offer", &[("action", &entry.label)]);
+                    sentences.push(Sentence::new(offer, Meaning::Text));
+                    pane.offers.push(Offer::enter("dashboard-key-add"));
+                } else if can_open_lab(context) {
                     sentences.push(Sentence::new(context.text("lab-has-all"), Meaning::Text));
                     pane.offers.push(Offer::enter("key-lab-open"));
                 }
@@ -650,6 +658,10 @@ fn repairs_first(context: &Context<'_>) -> bool {
 
 fn is_on_dashboard(context: &Context<'_>) -> bool {
     context.active.is_some_and(dashboard::is_shown)
+}
+
+fn addition_for(context: &Context<'_>, need: Need) -> Option<menu::Entry> {
+    is_on_dashboard(context).then(|| menu::for_need(context, need))?
 }
 
 fn is_lab(context: &Context<'_>) -> bool {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use podlab_cluster::Addon;
 use podlab_engine::SortedSet;
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::folder;
+use podlab_scenario::{catalog, folder};
 
 use super::object::pod_template;
 use super::sandbox::{WAIT_MAX, ingress_class, loaded_images, traffic_add_ons};
@@ -30,10 +30,25 @@ pub struct Experiment {
     pub skipped_kinds: SortedSet<String>,
 }
 
+/// The cluster on which the manifests run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Machines {
+    /// Those of an experiment without `cluster`.
+    Default,
+    /// Three masters, and nodes in two zones and racks.
+    Lab,
+}
+
 impl Way {
     /// `root` is the path of the repository, from the folder of the experiment's file.
     #[must_use]
     pub fn experiment(&self, name: &str, root: &str) -> Experiment {
+        self.experiment_on(Machines::Default, name, root)
+    }
+
+    /// Like [`Self::experiment`], with a choice of machines.
+    #[must_use]
+    pub fn experiment_on(&self, machines: Machines, name: &str, root: &str) -> Experiment {
         let objects = Vec::from_iter(self.objects().cloned());
         let is_built_in = |key: &ObjectKey| {
             key.kind == Kind::Namespace
@@ -45,10 +60,17 @@ impl Way {
         let mut spec = json!({});
 
         // Without `cluster`, an experiment already has addresses for its LoadBalancers.
-        let (add_ons, of_add_ons) = traffic_add_ons(&objects);
+        let (mut add_ons, of_add_ons) = traffic_add_ons(&objects);
         let images = loaded_images(&objects);
-        if add_ons.contains(&Addon::IngressNginx) || !images.is_empty() {
+        let mut metadata = json!({"name": name});
+        if machines == Machines::Lab {
+            spec["cluster"] = catalog::lab_machines(&json!(images));
+            add_ons.push(Addon::MetricsServer);
+            metadata["labels"] = json!({catalog::OWN_LAB_LABEL: "true"});
+        } else if add_ons.contains(&Addon::IngressNginx) || !images.is_empty() {
             spec["cluster"] = json!({"nodes": [{"count": 3, "images": images}]});
+        }
+        if spec.get("cluster").is_some() {
             if !add_ons.is_empty() {
                 spec["cluster"]["addons"] = json!(add_ons);
             }
@@ -82,7 +104,7 @@ impl Way {
         let document = json!({
             "apiVersion": "podlab.dev/v1",
             "kind": "Scenario",
-            "metadata": {"name": name},
+            "metadata": metadata,
             "spec": spec,
         });
         Experiment { document, supplied, skipped_kinds }

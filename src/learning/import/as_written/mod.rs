@@ -18,7 +18,7 @@ mod source;
 mod unit;
 mod way;
 
-pub use experiment::Experiment;
+pub use experiment::{Experiment, Machines};
 pub use need::Need;
 pub use object::{has_placeholder, is_custom_kind, is_for_kubectl};
 pub use reading::{Manifests, read};

@@ -25,7 +25,7 @@ use crate::failure::{instance_of, is_pod_of_application, workload_of};
 use crate::format::Duration;
 pub use calls::{OutdatedCall, outdated_call};
 pub(crate) use surroundings::spread_dns;
-pub use surroundings::{address_pool, supply};
+pub use surroundings::{QUOTA_NAME, address_pool, quota_arguments, supply};
 
 /// Few real servers listen at once. The figure is podlab's own.
 const START_TIME: SimDuration = SimDuration::from_secs(2);

@@ -13,6 +13,8 @@ use crate::setup_command::kubectl;
 
 /// An add-on's new Pod has been pulled and is ready by then.
 const START_TIME: SimDuration = SimDuration::from_secs(30);
+/// The name of a quota that podlab adds.
+pub const QUOTA_NAME: &str = "lab";
 /// A quota that podlab adds has room for so many more Pods.
 const QUOTA_ROOM: usize = 2;
 /// The addresses that LoadBalancers get. Source: RFC 5737, a block for documentation.
@@ -77,6 +79,13 @@ pub fn address_pool() -> [Value; 2] {
     ]
 }
 
+/// The arguments with which kubectl creates a quota that a few more Pods would fill.
+#[must_use]
+pub fn quota_arguments(cluster: &Cluster, namespace: &str) -> String {
+    let pods = cluster.count::<Pod>(|pod| pod.metadata.namespace() == namespace && pod.is_active());
+    format!("-n {namespace} create quota {QUOTA_NAME} --hard=pods={}", pods + QUOTA_ROOM)
+}
+
 /// Adds a quota, zones or racks for a failure that needs them, and returns the commands for that.
 /// There are none for any other need.
 ///
@@ -94,11 +103,7 @@ pub fn supply(
     let lines = match (need, target) {
         (Need::Zones, _) => labels(ZONE_LABEL, ["a", "a", "b"]),
         (Need::Racks, _) => labels("hall/rack", ["1", "1", "2"]),
-        (Need::Quota, Some(ObjectKey { namespace, .. })) => {
-            let pods = cluster
-                .count::<Pod>(|it| *it.metadata.namespace() == **namespace && it.is_active());
-            vec![format!("-n {namespace} create quota lab --hard=pods={}", pods + QUOTA_ROOM)]
-        }
+        (Need::Quota, Some(target)) => vec![quota_arguments(cluster, &target.namespace)],
         _ => return Ok(Vec::new()),
     };
 
