@@ -87,3 +87,12 @@ fn home_opens_a_scenario_file_of_the_current_folder_as_it_is_now() {
     write(folder.path(), "tea.yaml", &LESSON.replace("is on", "has boiled"));
     terminal.types("\r").sees("The kettle has boiled");
 }
+
+#[test]
+fn the_cluster_beside_a_scenario_is_not_called_a_lesson() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut terminal = Terminal::at_home(folder.path(), 120, 36);
+
+    terminal.sees("Scenarios").types("2").sees("pending-pod").sees("2 of 2 ready");
+    assert!(!terminal.screen().contains("lesson"), "{}", terminal.screen());
+}

@@ -338,6 +338,7 @@ export type Entry = {
   name: string;
   note: string;
   others?: Button[];
+  subject?: string;
   title: string;
 };
 

@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use serde_json::json;
 
+use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::pane::home::scenarios::subject_heading;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::course::Course;
 use podlab_scenario::experiment::is_stepless;
@@ -32,9 +34,10 @@ pub(crate) fn list(
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
     let language = language.unwrap_or_else(environment::language);
+    let locale = &Locale::new(language);
     let mut lessons = catalog::all().map_err(Failure::input)?;
     lessons.extend(catalog::experiments().map_err(Failure::input)?);
-    lessons.retain(|lesson| has_words(lesson, &args.words, language));
+    lessons.retain(|lesson| has_words(lesson, &args.words, locale));
     if lessons.is_empty() {
         let words = args.words.join(" ");
         return Err(Failure::input(format!(
@@ -44,7 +47,7 @@ pub(crate) fn list(
     }
 
     if args.list.output == Format::Text {
-        print_table(&lessons, language, out)?;
+        print_table(&lessons, locale, out)?;
         return Ok(0);
     }
     for lesson in &lessons {
@@ -60,26 +63,27 @@ pub(crate) fn list(
     Ok(0)
 }
 
-fn has_words(lesson: &Scenario, words: &[String], language: Language) -> bool {
+fn has_words(lesson: &Scenario, words: &[String], locale: &Locale) -> bool {
     let spec = lesson.spec();
-    let [title, summary] = [&spec.title, &spec.summary].map(|text| text.get(language));
-    let texts = [lesson.name(), track(lesson), title, summary, chapter(lesson, language)];
+    let [title, summary] = [&spec.title, &spec.summary].map(|text| locale.read(text));
+    let chapter = chapter(lesson, locale);
+    let texts = [lesson.name(), track(lesson), title, summary, &chapter];
     let searched = texts.join("\n").to_lowercase();
     words.iter().all(|word| searched.contains(&word.to_lowercase()))
 }
 
 fn print_table(
     lessons: &[Arc<Scenario>],
-    language: Language,
+    locale: &Locale,
     out: &mut Console<'_>,
 ) -> io::Result<()> {
     let width = lessons.iter().map(|lesson| lesson.name().len()).max().unwrap_or(0);
     let header = format!("{:width$}  {:<13}  LEVEL     TIME  TITLE", "NAME", "TRACK");
     out.line(Meaning::Muted, header)?;
 
-    for group in lessons.chunk_by(|one, other| chapter(one, language) == chapter(other, language)) {
+    for group in lessons.chunk_by(|one, other| chapter(one, locale) == chapter(other, locale)) {
         writeln!(out)?;
-        out.heading(chapter(&group[0], language))?;
+        out.heading(chapter(&group[0], locale))?;
         for lesson in group {
             let spec = lesson.spec();
             let stars = "*".repeat(level(lesson).parse().unwrap_or(1));
@@ -89,7 +93,7 @@ fn print_table(
             };
             out.paint(Meaning::Accent, format_args!("{:width$}", lesson.name()))?;
             out.paint(Meaning::Muted, facts)?;
-            writeln!(out, "  {}", spec.title.get(language))?;
+            writeln!(out, "  {}", locale.read(&spec.title))?;
         }
     }
 
@@ -101,16 +105,13 @@ fn print_table(
         .print(out)
 }
 
-fn chapter(lesson: &Scenario, language: Language) -> &'static str {
+fn chapter(lesson: &Scenario, locale: &Locale) -> String {
     if is_stepless(lesson) {
-        return match language {
-            Language::English => "Experiments",
-            Language::TraditionalChinese => "實驗",
-            Language::SimplifiedChinese => "实验",
-        };
+        let subject = locale.text(subject_heading(lesson));
+        return locale.sentence("home-experiments-on", &[("subject", &subject)]);
     }
     let chapter = Course::get().chapter_of(lesson.name()).expect("the course lists the lessons");
-    chapter.title.get(language)
+    locale.read(&chapter.title).to_owned()
 }
 
 fn track(lesson: &Scenario) -> &str {

@@ -124,13 +124,18 @@ function Showcase() {
 }
 
 function Scenarios({ catalogue: { experiments, sandboxes } }: { catalogue: Catalogue }) {
+  const subjects = [...new Set(experiments.map((entry) => entry.subject))];
   return (
     <section class="scenarios">
       <h2 id="scenarios" tabIndex={-1}>
         {text("scenarios")}
       </h2>
-      <h3>{text("experiments")}</h3>
-      <Entries entries={experiments} class="cards" />
+      {subjects.map((subject) => (
+        <>
+          <h3>{subject ?? text("experiments")}</h3>
+          <Entries entries={experiments.filter((entry) => entry.subject === subject)} class="cards" />
+        </>
+      ))}
       <h3>{text("sandboxes")}</h3>
       <Entries entries={sandboxes} class="cards" />
     </section>

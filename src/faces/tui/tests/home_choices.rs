@@ -5,10 +5,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
+use podlab_app::pane::home::scenarios::subject_heading;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::scenario_folder::{FolderListing, ScenarioFile, ScenarioFolder};
 use podlab_app::symbols::Glyphs;
-use podlab_scenario::{Language, Scenario, Text};
+use podlab_scenario::{Language, Scenario, Text, catalog};
 use podlab_session::Progress;
 
 use super::learner::Learner;
@@ -107,12 +108,37 @@ fn each_choice_opens_by_its_number_by_arrows_and_by_a_click() {
     }
 
     let mut learner = newcomer();
-    assert!(learner.click("Scenarios").contains("Sandboxes"));
+    assert!(learner.click("Scenarios").contains("pending-pod"));
     learner.click("‹ podlab");
     assert!(learner.click("Learn Kubernetes").contains("Build a shop"));
     learner.click("‹ podlab");
     learner.click("Break a running");
     assert_eq!(learner.session().scenario().name(), "lab");
+}
+
+#[test]
+fn the_scenario_list_shows_each_experiment_below_its_subject_with_its_whole_summary() {
+    let locale = Locale::new(Language::English);
+    let words = |text: &str| String::from_iter(text.replace('`', "").split_whitespace());
+    let mut learner = newcomer();
+    let mut screen = learner.press("2");
+
+    let mut headings = Vec::new();
+    for experiment in catalog::experiments().unwrap() {
+        let summary = experiment.spec().summary.get(Language::English);
+        assert!(!summary.is_empty() && words(&screen).contains(&words(summary)), "{screen}");
+
+        let heading = locale.text(subject_heading(&experiment));
+        let above = screen.rsplit_once(experiment.name()).unwrap().0;
+        assert!(above.lines().any(|line| line.trim().starts_with(&heading)), "{screen}");
+
+        headings.push(heading);
+        screen = learner.press("down");
+    }
+
+    headings.dedup();
+    let subjects = "Pending Pods, SIGTERM, Services, Volumes, HA masters, Quotas, Several subjects";
+    assert_eq!(headings.join(", "), subjects);
 }
 
 #[test]

@@ -89,6 +89,10 @@ impl List<'_> {
                 choice += 1;
             }
         }
+
+        // The scenario list reaches the edge of the screen, and no heading says how long it is.
+        let inset = u16::from(self.listing == Listing::Scenarios);
+        let area = Rect { width: area.width.saturating_sub(inset), ..area };
         scroll::bar(buffer, area, context.theme, self.first, self.rows.len());
     }
 }
@@ -213,7 +217,7 @@ impl Entry {
 /// What a part of the scenario list is, or the name by which commands know a scenario.
 fn note(context: &ScreenContext<'_>, row: &Row<'_>) -> Option<String> {
     match row {
-        Row::Heading { note, .. } => Some(context.text(note)),
+        Row::Heading { note, .. } => note.map(|id| context.text(id)),
         Row::Experiment(scenario) | Row::Sandbox(scenario) => Some(scenario.name().to_owned()),
         Row::File(file) => {
             let name = file.file_name.replace(char::is_control, " ");

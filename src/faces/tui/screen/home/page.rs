@@ -74,7 +74,10 @@ impl Areas {
         let offer = take_rows(&mut rest, 1);
 
         let mut about = card.inner(Margin::new(1 + gap, gap));
-        let has_preview = area.width >= PREVIEW_WIDTH_MIN && area.height >= PREVIEW_HEIGHT_MIN;
+        // A scenario's summary matters more than its cluster.
+        let is_scenario_list = page.listing() == Listing::Scenarios;
+        let width_min = if is_scenario_list { WIDE_MIN } else { PREVIEW_WIDTH_MIN };
+        let has_preview = area.width >= width_min && area.height >= PREVIEW_HEIGHT_MIN;
         let preview = has_preview.then(|| {
             let width = about.width * 11 / 20;
             let preview = Rect { x: about.right() - width, width, ..about };

@@ -14,6 +14,7 @@ use podlab_app::symbols::Meaning;
 use podlab_picture::Picture;
 use podlab_picture::options::Options;
 use podlab_scenario::Scenario;
+use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::staging::{ObjectName, Staging};
 
 use crate::matrix::{Density, Drawing};
@@ -76,9 +77,14 @@ pub(crate) fn visible<'p>(context: &ScreenContext<'_>, preview: &'p Preview) -> 
 pub(crate) fn caption(context: &ScreenContext<'_>, preview: &Preview, shown: &Shown) -> String {
     let is_still = shown.active.view().preferences.motion == Motion::Reduced;
     match &shown.subject {
+        Subject::Lesson { scenario, .. } if !is_lesson(scenario) => String::new(),
         Subject::Lesson { .. } => context.text("home-its-cluster"),
         Subject::Tour(_) if is_still => context.text("tour-still"),
         Subject::Tour(_) if preview.is_resting() => context.text("tour-resting"),
         Subject::Tour(tour) => context.sentence(tour.stage.caption(), &[("node", tour::NODE)]),
     }
+}
+
+fn is_lesson(scenario: &Scenario) -> bool {
+    !is_stepless(scenario) && scenario.label("track") != Some("sandbox")
 }

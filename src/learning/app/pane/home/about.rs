@@ -1,8 +1,7 @@
 //! What home says about the selected row, and what enter does there.
 
+use podlab_scenario::Scenario;
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::format::ScenarioSpec;
-use podlab_scenario::{Scenario, failure};
 
 use super::rows::{self, Row, heading_title};
 use crate::context::Context;
@@ -53,8 +52,9 @@ impl About {
                 about.button = context.text(if *is_open { "home-fold" } else { "home-unfold" });
                 context.text("home-experiments-about")
             }
-            Row::Experiment(experiment) => failures(context, experiment),
-            Row::Sandbox(sandbox) => context.read(&sandbox.spec().summary).to_owned(),
+            Row::Experiment(scenario) | Row::Sandbox(scenario) => {
+                context.read(&scenario.spec().summary).to_owned()
+            }
             Row::File(file) if file.summary.is_empty() => context.text("home-file-about"),
             Row::File(file) => context.read(&file.summary).replace(char::is_control, " "),
             Row::Practice { is_open } => {
@@ -154,16 +154,6 @@ impl About {
         };
         about
     }
-}
-
-/// The titles of the failures in its timeline.
-pub(super) fn failures(context: &Context<'_>, experiment: &Scenario) -> String {
-    let names = ScenarioSpec::of(experiment).timeline.iter().flat_map(|entry| &entry.failure);
-    let mut titles = Vec::from_iter(
-        names.flat_map(|name| failure::find(experiment, name)).map(|it| context.read(&it.title)),
-    );
-    titles.dedup();
-    titles.join(context.symbols.pick(" · ", " - "))
 }
 
 pub fn results(context: &Context<'_>, row: &Row<'_>) -> Option<String> {

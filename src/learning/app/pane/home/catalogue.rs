@@ -67,6 +67,9 @@ struct Entry {
     command: Command,
     #[serde(skip_serializing_if = "is_default")]
     others: Vec<Button>,
+    /// The heading under which an experiment is listed.
+    #[serde(skip_serializing_if = "is_default")]
+    subject: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -167,7 +170,7 @@ fn entry(context: &Context<'_>, row: &Row<'_>) -> Option<Entry> {
             (context.read(&spec.summary).to_owned(), minutes, course::mark(list, &name))
         }
         Row::Experiment(it) => {
-            (about::failures(context, it), String::new(), course::mark(list, &name))
+            (context.read(&it.spec().summary).to_owned(), String::new(), course::mark(list, &name))
         }
         _ => {
             let about = about::About::of(context, row);
@@ -179,7 +182,12 @@ fn entry(context: &Context<'_>, row: &Row<'_>) -> Option<Entry> {
     let start_over =
         is_kept.then(|| button("page-start-over", Command::StartOver { name: name.clone() }));
     let skip = rows::skip_name(list, row).map(|name| button("page-skip", Command::Card { name }));
+    let subject = match row {
+        Row::Experiment(experiment) => Some(context.text(scenarios::subject_heading(experiment))),
+        _ => None,
+    };
     Some(Entry {
+        subject,
         title: row_title(context, row),
         about: about.replace('`', "").replace('\n', " ").trim().to_owned(),
         note,

@@ -40,7 +40,7 @@ pub enum Row<'l> {
     /// The heading of a part of the scenario list, as text ids.
     Heading {
         title: &'static str,
-        note: &'static str,
+        note: Option<&'static str>,
     },
     /// The heading of the rest.
     Practice {

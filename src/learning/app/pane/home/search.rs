@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 
 use podlab_engine::Sort;
-use podlab_scenario::Scenario;
 use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::incident::IncidentName;
+use podlab_scenario::{Scenario, failure};
 
 use super::rows::{self, Row, row_title};
+use super::scenarios::subject_heading;
 use crate::context::Context;
 
 /// What a word counts in each of a lesson's [`fields`].
@@ -35,9 +36,11 @@ pub(super) fn found<'l>(context: &Context<'l>, search: &str, others: Vec<Row<'l>
                 ["", &title, context.read(&file.summary)].map(str::to_lowercase).to_vec()
             }
             Row::Experiment(it) => {
-                let [_, title, ..] = fields(context, it);
+                let [_, title, summary, _] = fields(context, it);
+                let subject = context.text(subject_heading(it));
+                let rest = [subject, summary, failure_titles(context, it)].join(" ");
                 let kind = format!("experiments chaos {}", context.text("home-experiments"));
-                vec![kind, String::new(), title, super::about::failures(context, it).to_lowercase()]
+                vec![kind, String::new(), title, rest.to_lowercase()]
             }
             _ => vec![String::new(), row_title(context, &row).to_lowercase()],
         };
@@ -59,6 +62,13 @@ fn score(fields: &[String], word: &str) -> Option<u32> {
             .max()
     };
     fields.iter().zip(WEIGHTS).filter_map(in_field).reduce(|sum, score| sum + score)
+}
+
+/// The titles of the failures in an experiment's timeline.
+fn failure_titles(context: &Context<'_>, experiment: &Scenario) -> String {
+    let names = ScenarioSpec::of(experiment).timeline.iter().flat_map(|entry| &entry.failure);
+    let failures = names.flat_map(|name| failure::find(experiment, name));
+    Vec::from_iter(failures.map(|failure| context.read(&failure.title))).join(" ")
 }
 
 /// In lower case: what it teaches, its title and name, its summary, and its debrief.
