@@ -27,9 +27,9 @@ spec:
     say:
       en: >-
         All three files exist. Now the container is killed, and the kubelet starts a new one from the image, in the same
-        Pod. Which files will remain?
-      zh-Hant: 三個檔案都在。現在容器被強制終止，kubelet 會在同一個 Pod 裡用映像檔啟動新的容器。哪些檔案會留下來？
-      zh-Hans: 三个文件都在。现在容器被强制终止，kubelet 会在同一个 Pod 里用镜像启动新的容器。哪些文件会留下来？
+        Pod. Redis loses the data that it held only in memory. But which files will remain?
+      zh-Hant: 三個檔案都在。現在容器被強制終止，kubelet 會在同一個 Pod 裡用映像檔啟動新的容器。Redis 只存在記憶體裡的資料會遺失。那麼哪些檔案會留下來？
+      zh-Hans: 三个文件都在。现在容器被强制终止，kubelet 会在同一个 Pod 里用镜像启动新的容器。Redis 只存在内存里的数据会丢失。那么哪些文件会留下来？
   - {at: 20s, run: *look}
   - at: 30s
     break: sigterm

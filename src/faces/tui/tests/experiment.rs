@@ -4,14 +4,14 @@ use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_lab::{Account, HarmKind, Programme};
-use podlab_scenario::{Language, Run, failure, load};
+use podlab_scenario::{Language, Run, catalog, failure, load};
 use podlab_session::attempt::Attempt;
 
 use super::lab::{LARGE, finish_work};
 use super::learner::Learner;
 use crate::app::computer::{save_by_download, take_saved};
 
-/// Skips from event to event, and then shows the end of the Prevent tab.
+/// Skips from event to event, and then shows the end of the Results tab.
 pub(super) fn watch_to_the_end(learner: &mut Learner) {
     learner.press("wait:1s esc");
     for _ in 0..80 {
@@ -45,27 +45,28 @@ fn saved(learner: &mut Learner, keys: &str) -> String {
 #[test]
 fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     let mut learner = Learner::with(super::app(Language::English, super::plain()), (80, 24));
-    shows(&mut learner, "", &["2  Scenarios", "7 experiments"]);
-    shows(&mut learner, "2", &["A bad day at the shop"]);
-    shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["A Pod gets SIGTERM"]);
+    shows(&mut learner, "", &["2  Scenarios", "19 experiments"]);
+    shows(&mut learner, "2", &["Three ways to get SIGTERM"]);
+    shows(&mut learner, "/ 'pod-shutdown experiment' enter enter", &["Three Pods are deleted"]);
     watch_to_the_end(&mut learner);
-    assert!(learner.screen().contains("whenUnsatisfiable"), "a suggestion is shown as YAML");
     insta::assert_snapshot!("end-80x24", learner.press("home"));
     assert!(learner.app.lesson_list().is_solved("pod-shutdown"));
 
-    shows(&mut learner, "esc 'edit' enter wait:1s", &["# A deleted Pod gets SIGTERM"]);
+    shows(&mut learner, "esc 'edit' enter wait:1s", &["name: pod-shutdown"]);
     learner.press(
         "ctrl-w 'replicas: 1' enter ctrl-e backspace 3 left left left left left left backspace",
     );
     learner.press("ctrl-s ctrl-x");
-    shows(&mut learner, "wait:1s", &["experiment.yaml:26", "replcas"]);
+    let text = catalog::text_of("pod-shutdown").unwrap();
+    let line = 1 + text.lines().position(|line| line.contains("replicas: 1")).unwrap();
+    shows(&mut learner, "wait:1s", &[&format!("experiment.yaml:{line}"), "replcas"]);
 
     learner.press("'edit' enter wait:1s ctrl-e left left left left left left i ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
     insta::assert_snapshot!("compared-80x24", learner.screen());
 
     let file = saved(&mut learner, "esc 'save' enter");
-    assert!(file.starts_with("# A deleted Pod") && file.contains("\n  replicas: 3\n"), "{file}");
+    assert!(file == text.replace("replicas: 1", "replicas: 3"), "{file}");
     assert!(saved(&mut learner, "'report' enter").contains("<h1>Three ways to get SIGTERM</h1>"));
 }
 
@@ -113,7 +114,8 @@ fn an_edit_that_loses_no_request_is_said_to_be_one_run() {
     learner
         .press("'edit' enter wait:1s ctrl-w 'replicas: 1' enter ctrl-e backspace 2 ctrl-s ctrl-x");
     watch_to_the_end(&mut learner);
-    let words = Vec::from_iter(learner.screen().split_whitespace().map(str::to_owned)).join(" ");
+    let words =
+        Vec::from_iter(learner.press("home").split_whitespace().map(str::to_owned)).join(" ");
     assert!(words.contains("total, 0 of") && words.contains("single run"), "{words}");
 }
 
@@ -136,9 +138,26 @@ fn an_event_in_the_timeline_leads_to_the_cluster_as_it_was() {
     assert!(learner.session().is_in_the_past() && screen.contains("SIGKILL in"), "{screen}");
 }
 
+fn without_narration(name: &str) -> String {
+    let mut is_in_say = false;
+    let lines = catalog::text_of(name).unwrap().lines().filter(|line| {
+        is_in_say = *line == "    say:" || is_in_say && line.starts_with("      ");
+        !is_in_say
+    });
+    lines.map(|line| format!("{line}\n")).collect()
+}
+
+#[test]
+fn the_results_of_a_file_without_narration_suggest_fixes() {
+    let scenario = load("plain.yaml", &without_narration("pod-shutdown")).unwrap();
+    let mut learner = Learner::of(scenario.into(), (80, 24));
+    watch_to_the_end(&mut learner);
+    assert!(learner.screen().contains("whenUnsatisfiable"), "a suggestion is shown as YAML");
+}
+
 #[test]
 fn a_lesson_shows_the_results_of_its_timeline_beside_its_story() {
-    let text = podlab_scenario::catalog::text_of("broken-service").unwrap();
+    let text = without_narration("broken-service");
     let text = text.replace("  timeline:", "  steps: [{say: Watch this.}]\n  load: [{name: web, target: 'http://web', rate: 5}]\n  timeline:");
     let mut learner = Learner::of(load("lesson.yaml", &text).unwrap().into(), (140, 36));
     learner.wait(SimDuration::from_secs(300));
@@ -191,11 +210,11 @@ fn an_experiment_announces_its_entries_and_keeps_every_result() {
 
     learner.resize(LARGE);
     learner.pass(15);
-    shows(&mut learner, "", &["matches no Pod", "A Service has the wrong port"]);
+    shows(&mut learner, "", &["matches no Pod", "web: wrong port"]);
 
     // `podlab run broken-service` prints the same figure.
     watch_to_the_end(&mut learner);
-    shows(&mut learner, "", &["3 expectations passed.", "no-endpoints", "201"]);
+    shows(&mut learner, "", &["3 expectations passed.", "wrong selector", "201"]);
 }
 
 #[test]

@@ -183,7 +183,10 @@ fn fixes(scene: &Scene<'_>, plan: &Plan) -> Vec<Block> {
         }
         blocks.extend((!chart.is_needless).then(|| Block::Code(chart.lines(false).join("\n"))));
         blocks.extend(chart.conclusion.map(|it| Block::Text(it.text)));
-        blocks.push(Block::Text(context.text("lab-plain-loop")));
+        // In a scenario with a timeline, `again` and `save` are about that.
+        if lab.programme().is_none_or(|timeline| timeline.items.is_empty()) {
+            blocks.push(Block::Text(context.text("lab-plain-loop")));
+        }
         let lesson = plan.failure.lesson.as_deref();
         blocks.extend(
             lesson.map(|name| Block::Text(context.sentence("lab-lesson", &[("name", name)]))),

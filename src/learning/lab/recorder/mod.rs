@@ -126,8 +126,10 @@ impl Recorder {
         }
 
         // No write tells that a machine has lost its power, but the fault that did it has a time.
-        let fault = trace.iter_from(seen).rfind(|(id, _)| trace.detail::<Fault>(*id).is_some());
-        let fault_at = fault.map(|(_, cause)| cause.at);
+        // One of this very instant is seen in the app, but only at the next look in `podlab run`.
+        let faults = trace.iter_from(seen).filter(|(id, _)| trace.detail::<Fault>(*id).is_some());
+        let times = Vec::from_iter(faults.map(|(_, cause)| cause.at));
+        let fault_at = times.iter().rfind(|at| **at < cluster.now()).or(times.last()).copied();
         let switched_at = fault_at.unwrap_or(cluster.now());
         let (earlier, later) = writes.split_at(writes.partition_point(|it| it.at < switched_at));
 

@@ -200,7 +200,9 @@ fn a_quiet_wait_is_played_faster_unless_the_user_switches_that_off() {
 #[test]
 fn expectations_after_an_action_of_the_user_say_so() {
     let note = words(&Locale::new(Language::English).text("playback-disturbed"));
-    for (keys, is_noted) in [("", false), ("'kubectl label node node-1 a=b' enter esc", true)] {
+    for (keys, is_noted) in
+        [("", false), ("'kubectl scale deployment web --replicas=2' enter wait:1s esc", true)]
+    {
         let mut user = watch_text(FILE);
         user.until_paused();
         user.press(keys);
