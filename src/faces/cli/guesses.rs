@@ -1,7 +1,9 @@
 //! What users type before they have read the help: it is understood, or led to the right command.
 
 use std::ffi::OsString;
+use std::path::Path;
 
+use clap::CommandFactory;
 use podlab_session::quoted;
 
 use super::next_steps::NextSteps;
@@ -62,4 +64,28 @@ pub(super) fn with_kubectl_separator(words: Vec<OsString>) -> Vec<OsString> {
         }
         _ => words,
     }
+}
+
+/// For `podlab a.yaml b.yaml`, and for `podlab -f PATH` as with kubectl.
+pub(super) fn for_several_paths(words: &[OsString]) -> Option<String> {
+    let arguments = words.get(1..)?;
+    let is_other_command = arguments.first().is_some_and(|word| {
+        word != "lab" && super::CommandLine::command().find_subcommand(word).is_some()
+    });
+    let paths = arguments.iter().filter(|word| *word != "lab" && *word != "-f").map(Path::new);
+    let paths = Vec::from_iter(paths);
+    if is_other_command || !paths.iter().all(|path| path.exists()) {
+        return None;
+    }
+
+    let path = match paths[..] {
+        [path] if arguments.iter().any(|word| word == "-f") => path,
+        [first, _, ..] => {
+            let mut folders = first.ancestors().skip(1);
+            folders.find(|folder| paths.iter().all(|path| path.starts_with(folder)))?
+        }
+        _ => return None,
+    };
+    let path = if path.as_os_str().is_empty() { ".".into() } else { path.to_string_lossy() };
+    Some(format!("podlab opens one file or folder; try:\n  podlab {}\n", quoted(&path)))
 }

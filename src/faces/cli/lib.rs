@@ -192,6 +192,10 @@ fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
         return Ok(line);
     }
 
+    if let Some(message) = guesses::for_several_paths(words) {
+        return Err(clap::Error::raw(ErrorKind::UnknownArgument, message));
+    }
+
     let lenient = CommandLine::command().ignore_errors(true).try_get_matches_from(words).ok();
     let misspelt = lenient.as_ref().and_then(|found| {
         let folder = found.get_one::<PathBuf>("folder");

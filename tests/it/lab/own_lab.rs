@@ -153,3 +153,16 @@ fn the_lab_refuses_what_is_no_application() {
         assert!(code == 2 && output.contains(message), "{line}: {output}");
     }
 }
+
+#[test]
+fn several_files_and_the_flag_of_kubectl_lead_to_the_command_that_works() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::create_dir(folder.path().join("app")).unwrap();
+    for name in ["app/a.yaml", "app/b.yaml"] {
+        std::fs::write(folder.path().join(name), application()).unwrap();
+    }
+    for line in ["app/a.yaml app/b.yaml", "lab app/a.yaml app/b.yaml", "-f app", "lab -f app"] {
+        let (code, output) = crate::harness::podlab(folder.path(), line);
+        assert!(code == 2 && output.trim_end().ends_with("podlab app"), "{line}: {output}");
+    }
+}
