@@ -2,7 +2,7 @@ apiVersion: podlab.dev/v1
 kind: Scenario
 metadata:
   name: all-unready
-  labels: {subject: services, order: "32", lesson: health-check}
+  labels: {subject: services, order: "32", lesson: first-rollout}
 spec:
   title: {en: One probe removes every endpoint, zh-Hant: 一個探測移除了所有端點, zh-Hans: 一个探针移除了所有端点}
   summary:

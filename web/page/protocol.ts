@@ -194,6 +194,7 @@ export type Command =
   | { do: "scale"; isUp: boolean }
   | { do: "repair" }
   | { do: "fix" }
+  | { do: "toggleFasterWaits" }
   | { do: "click"; column: number; row: number }
   | { do: "wheel"; isUp: boolean }
   | { do: "editor"; action: EditorAction }
@@ -910,7 +911,9 @@ export type Tab =
   | "hall"
   | "requests"
   | "messages"
+  | "results"
   | "prevent"
+  | "source"
   | "events"
   | "more"
   | "story"

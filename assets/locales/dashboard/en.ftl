@@ -167,7 +167,8 @@ dashboard-repair-drain = uncordon { $name }
 dashboard-repair-disk-full = free the disk
 dashboard-repair-quota-full = scale back to { $replicas }
 dashboard-repair-quota-blocks-rollout = restore the quota
-dashboard-nothing-to-repair = There is nothing to repair: Kubernetes recovers from this on its own, or nothing is broken.
+dashboard-nothing-to-repair = podlab has no repair to offer here.
+dashboard-still = Time is paused. Press esc and then space to resume
 dashboard-no-repair = podlab has no repair to offer now. Press enter to see why the selection fails, or ctrl-z to undo your last action.
 
 ## Facts about the selection. They have 28 columns.
@@ -298,7 +299,6 @@ playback-end = End
 playback-end-text = That was the last step.
 playback-run-step = run this step
 playback-show-results = show the results
-playback-presenter = the presenter continues
 playback-next-in = next step in { $time }
 playback-faster = { $mark } { $speed } while nothing changes
 playback-normal-speed = normal speed

@@ -153,7 +153,8 @@ dashboard-repair-drain = 让 { $name } 恢复调度
 dashboard-repair-disk-full = 释放磁盘空间
 dashboard-repair-quota-full = 缩回 { $replicas } 个副本
 dashboard-repair-quota-blocks-rollout = 还原配额
-dashboard-nothing-to-repair = 没有需要修复的东西：Kubernetes 会自行恢复，或是目前没有故障。
+dashboard-nothing-to-repair = podlab 在这里没有可用的修复方式。
+dashboard-still = 时间已暂停。按 esc 再按空格键继续
 dashboard-no-repair = podlab 目前没有可用的修复。按 enter 查看原因，或按 ctrl-z 撤销上一个操作。
 
 dashboard-fact-on-node = { $status }，位于 { $node }
@@ -278,7 +279,6 @@ playback-end = 结束
 playback-end-text = 这是最后一步。
 playback-run-step = 执行这一步
 playback-show-results = 显示结果
-playback-presenter = 由演示者继续
 playback-next-in = { $time } 后进入下一步
 playback-faster = { $mark } 没有变化，以 { $speed } 播放
 playback-normal-speed = 正常速度

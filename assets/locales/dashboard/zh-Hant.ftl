@@ -153,7 +153,8 @@ dashboard-repair-drain = 讓 { $name } 恢復排程
 dashboard-repair-disk-full = 釋放磁碟空間
 dashboard-repair-quota-full = 縮回 { $replicas } 個副本
 dashboard-repair-quota-blocks-rollout = 還原配額
-dashboard-nothing-to-repair = 沒有需要修復的東西：Kubernetes 會自行恢復，或是目前沒有故障。
+dashboard-nothing-to-repair = podlab 在這裡沒有可用的修復方式。
+dashboard-still = 時間已暫停。按 esc 再按空白鍵繼續
 dashboard-no-repair = podlab 目前沒有可用的修復。按 enter 查看原因，或按 ctrl-z 復原上一個操作。
 
 dashboard-fact-on-node = { $status }，位於 { $node }
@@ -278,7 +279,6 @@ playback-end = 結束
 playback-end-text = 這是最後一步。
 playback-run-step = 執行這一步
 playback-show-results = 顯示結果
-playback-presenter = 由簡報者繼續
 playback-next-in = { $time } 後進入下一步
 playback-faster = { $mark } 沒有變化，以 { $speed } 播放
 playback-normal-speed = 正常速度

@@ -394,7 +394,7 @@ spec:
     room.teacher_chooses("Present", "(?i)lab");
     room.does(TEACHER, "enter wait:30s", "run this step");
     room.teacher_chooses("Show your screen", "Everybody sees this screen");
-    room.does(ada, "", "(?s)the presenter continues.*Watch the node");
+    room.does(ada, "", "(?s)Watch the node.*teacher's screen");
     assert!(is_on(&room.apps[TEACHER]) && is_on(&room.apps[ada]));
     room.does(TEACHER, "space wait:3s", "node-1 is off");
     room.does(ada, "", "node-1 is off");

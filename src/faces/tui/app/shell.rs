@@ -268,7 +268,8 @@ pub(super) fn type_keys(ui: &mut Ui, bytes: Vec<u8>) {
         // A seat cannot end the teacher's pause, and the class's bar tells of that.
         let seat = ui.class.as_ref().and_then(|link| link.seat());
         if !seat.is_some_and(|seat| seat.client.state.is_paused) {
-            ui.notifier.show_persistent(ui.locale.text("said-still"), Meaning::Warning);
+            let id = if super::dashboard::is_shown(ui) { "dashboard-still" } else { "said-still" };
+            ui.notifier.show_persistent(ui.locale.text(id), Meaning::Warning);
         }
     }
 }

@@ -6,8 +6,8 @@ use podlab_engine::SimTime;
 use podlab_lab::recording::{Fact, Requests};
 use podlab_lab::{HarmKind, Item, Standing, Step, Unmeasured};
 use podlab_scenario::failure::{self, Break, Failure, Plan, Purpose, Target};
-use podlab_scenario::fault_syntax;
 use podlab_scenario::schedule::Deed;
+use podlab_scenario::{fault_syntax, narration};
 
 use super::scene::Scene;
 use crate::lab::report::Sentence;
@@ -357,9 +357,12 @@ impl HistoryRow<'_> {
         }
 
         if item.is_over() && item.account().is_some() {
-            sentences.extend(
-                item.verdicts().iter().map(|verdict| results::verdict_sentence(locale, verdict)),
-            );
+            // A narration explains its step better than the fields of its `expect` do.
+            let is_narrated = narration::is_narrated(scene.active.session.scenario());
+            let mut verdicts = item.verdicts();
+            verdicts.retain(|verdict| !is_narrated || !verdict.is_met());
+            sentences
+                .extend(verdicts.iter().map(|verdict| results::verdict_sentence(locale, verdict)));
         }
         if item.is_over() && !item.verdicts().is_empty() && self.is_disturbed(scene) {
             sentences.push(Sentence::new(locale.text("playback-disturbed"), Meaning::Warning));

@@ -37,8 +37,8 @@ pub struct Excerpt {
 pub enum Clock {
     BeforeStep,
     BeforeEnding,
-    /// It has paused for the presenter of a class.
-    Presenter,
+    /// The step waits on another device of a class, which this one only watches.
+    Elsewhere,
     /// Nothing changes, so it runs this many times faster.
     Faster(u64),
     /// It would, but the user has switched that off.
@@ -87,7 +87,7 @@ impl Narration {
     /// Whether the clock stands still so that the user can read.
     #[must_use]
     pub fn is_waiting(&self) -> bool {
-        matches!(self.clock, Clock::BeforeStep | Clock::BeforeEnding | Clock::Presenter)
+        matches!(self.clock, Clock::BeforeStep | Clock::BeforeEnding | Clock::Elsewhere)
     }
 }
 
@@ -100,7 +100,7 @@ impl Clock {
         let (session, lab) = (&scene.active.session, &scene.active.view.lab);
         let is_due = step.is_due(scene.now()) && !session.is_in_the_past();
         if is_due && scene.context.class.is_some_and(|link| link.follows(session)) {
-            return Self::Presenter;
+            return Self::Elsewhere;
         }
         if is_due && session.pace().is_paused() {
             return Self::BeforeStep;
@@ -122,7 +122,6 @@ impl Clock {
     pub fn text(self, scene: &Scene<'_>) -> Option<String> {
         let context = &scene.context;
         match self {
-            Self::Presenter => Some(context.text("playback-presenter")),
             Self::Faster(speed) => {
                 let mark = context.symbols.pick("▶▶", ">>");
                 let speed = format!("{speed}{}", context.symbols.pick("×", "x"));
@@ -132,7 +131,11 @@ impl Clock {
                 let time = duration(span + SimDuration::from_millis(999));
                 Some(context.sentence("playback-next-in", &[("time", &time)]))
             }
-            Self::BeforeStep | Self::BeforeEnding | Self::CouldBeFaster | Self::Running => None,
+            Self::BeforeStep
+            | Self::BeforeEnding
+            | Self::Elsewhere
+            | Self::CouldBeFaster
+            | Self::Running => None,
         }
     }
 
@@ -144,7 +147,7 @@ impl Clock {
             Self::BeforeEnding => Some("playback-show-results"),
             Self::Faster(_) => Some("playback-normal-speed"),
             Self::CouldBeFaster => Some("playback-speed-up"),
-            Self::Presenter | Self::NextIn(_) | Self::Running => None,
+            Self::Elsewhere | Self::NextIn(_) | Self::Running => None,
         }
     }
 }

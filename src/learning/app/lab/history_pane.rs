@@ -61,7 +61,7 @@ fn of_narration(narration: Narration) -> Vec<LabBlock> {
         LabBlock::say(narration.heading, Meaning::Accent),
         LabBlock::say(narration.say, Meaning::Text),
     ];
-    blocks.extend(narration.source.map(|source| LabBlock::Remark { text: source.yaml }));
+    blocks.extend(narration.source.map(|source| LabBlock::Manifest { text: source.yaml }));
     blocks
 }
 

@@ -68,7 +68,7 @@ const RESULT_ROWS_MIN: u16 = 7;
 const RESULT_ROWS_MAX: u16 = 16;
 /// That of a terminal of 30 rows. Below it, a step that waits has no room for the chart and the actions.
 const TALL_ROWS_MIN: u16 = 26;
-const CLUSTER_ROWS_MIN: u16 = 8;
+const CLUSTER_ROWS_MIN: u16 = 7;
 
 #[derive(Default)]
 pub(crate) struct DashboardScreen {
@@ -93,7 +93,7 @@ impl Panes {
         let is_tall = area.height >= TALL_ROWS_MIN;
         let band = Narration::of(scene)
             .map(|narration| Band::new(context, narration, area.width, is_tall));
-        let band_rows = band.as_ref().map_or(0, Band::height).min(area.height / 3);
+        let band_rows = band.as_ref().map_or(0, Band::height).min(area.height * 2 / 5);
         let has_chart = is_tall || !band.as_ref().is_some_and(Band::is_waiting);
 
         let mut rows =

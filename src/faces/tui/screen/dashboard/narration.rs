@@ -23,10 +23,15 @@ use crate::widget::text;
 
 /// The Source tab has the whole of a longer text.
 const SAY_ROWS_MAX: usize = 5;
+const COMMAND_ROWS_MAX: usize = 2;
+/// The step's number and its key take about this much of the heading.
+const HEADING_COLUMNS: usize = 38;
 
 pub(super) struct Band {
     narration: Narration,
     say: Vec<Line<'static>>,
+    /// The title, if the step waits and its command is too long for the heading.
+    command: Vec<String>,
     has_source: bool,
 }
 
@@ -48,11 +53,23 @@ impl Band {
             say.truncate(SAY_ROWS_MAX);
             say[SAY_ROWS_MAX - 1].push_span(context.theme.ellipsis());
         }
-        Self { has_source: is_tall && narration.source.is_some(), narration, say }
+
+        let (title, columns) = (&narration.title, usize::from(columns));
+        let mut command = Vec::new();
+        if narration.is_waiting() && width(title) + HEADING_COLUMNS > columns {
+            let room = columns.saturating_sub(4).max(1);
+            command = text::wrap(title, room);
+            if command.len() > COMMAND_ROWS_MAX {
+                let rest = command.split_off(COMMAND_ROWS_MAX - 1).join(" ");
+                command.push(cut(&rest, room, context.theme.ellipsis()));
+            }
+        }
+        let has_source = is_tall && narration.source.is_some() && command.is_empty();
+        Self { narration, say, command, has_source }
     }
 
     pub(super) fn height(&self) -> u16 {
-        1 + self.say.len() as u16 + u16::from(self.has_source)
+        1 + (self.say.len() + self.command.len()) as u16 + u16::from(self.has_source)
     }
 
     pub(super) fn is_waiting(&self) -> bool {
@@ -93,6 +110,7 @@ impl Band {
 
         let heading = heading.to_uppercase();
         let room = usize::from(column).saturating_sub(width(&heading) + 3);
+        let title = if self.command.is_empty() { title.as_str() } else { "" };
         let left = text::spans(vec![
             (heading, context.style(Meaning::Key)),
             (format!("  {}", cut(title, room, ellipsis)), context.theme.strong()),
@@ -101,6 +119,9 @@ impl Band {
 
         for (row, line) in (1..).zip(&self.say) {
             text::put(buffer, inside, row, line);
+        }
+        for (row, words) in (1 + self.say.len() as u16..).zip(&self.command) {
+            text::put_at(buffer, inside, (2, row), words, context.theme.strong());
         }
         if let Some(source) = source.as_ref().filter(|_| self.has_source) {
             let room = usize::from(inside.width).saturating_sub(width(&source.place) + 2);
