@@ -9,7 +9,7 @@
 //!
 //! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`],
 //! [`sorted`], [`vec_map`], [`fast_map`], [`sequence_map`], [`sort`], [`fnv`], [`hex`],
-//! [`go_parse`].
+//! [`go_parse`], [`memo`].
 
 pub mod agenda;
 mod compat;
@@ -19,6 +19,7 @@ pub mod go_parse;
 pub mod hex;
 pub mod history;
 pub mod journal;
+pub mod memo;
 pub mod random;
 pub mod sequence_map;
 pub mod sort;
@@ -31,6 +32,7 @@ pub use agenda::Agenda;
 pub use fast_map::{FastMap, FastSet};
 pub use history::{Divergence, History};
 pub use journal::Journal;
+pub use memo::Memo;
 pub use random::{Seed, Stream};
 pub use sequence_map::SequenceMap;
 pub use sort::Sort;

@@ -9,7 +9,6 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
-use regex::RegexBuilder;
 
 use podlab_client::{Component, Ctx, EventType, Incoming, Recorder};
 use podlab_engine::Seed;
@@ -24,6 +23,7 @@ use super::ingresses::{
     rules_of, tls_of,
 };
 use super::nginx_annotations::Annotations;
+use super::patterns;
 use super::routing::HeaderChange;
 use super::routing::{
     AccessLogEntry, HttpBalancer, Matched, RoutingDecision, Upstream, UpstreamError, header,
@@ -409,7 +409,7 @@ fn match_literal(rule: &HTTPIngressPath, path: &str) -> Option<PathRank> {
 /// `buildLocation`.
 fn match_regex(rule: &HTTPIngressPath, path: &str) -> Option<PathRank> {
     let wanted = rule.path.as_deref().filter(|path| !path.is_empty()).unwrap_or("/");
-    let regex = RegexBuilder::new(&format!("^{wanted}")).case_insensitive(true).build().ok()?;
+    let regex = patterns::compiled(format!("(?i)^{wanted}"))?;
     regex.is_match(path).then_some((1, wanted.len()))
 }
 
@@ -419,11 +419,14 @@ fn rewrite_path(rule: &HTTPIngressPath, path: &str, target: &str) -> Option<Arc<
     let (path, query) =
         path.split_once('?').map_or((path, None), |(path, query)| (path, Some(query)));
     let wanted = rule.path.as_deref().unwrap_or("/");
-    let regex = RegexBuilder::new(wanted).case_insensitive(true).build().ok()?;
+    let regex = patterns::compiled(format!("(?i){wanted}"))?;
     let groups = regex.captures(path)?;
 
     let mut new_path = target.to_owned();
     for index in 1..10 {
+        if !new_path.contains('$') {
+            break;
+        }
         new_path = new_path
             .replace(&format!("${index}"), groups.get(index).map_or("", |group| group.as_str()));
     }

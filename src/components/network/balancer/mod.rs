@@ -14,6 +14,7 @@ pub mod ingress_nginx;
 mod ingresses;
 mod listeners;
 mod nginx_annotations;
+mod patterns;
 mod routes;
 pub mod routing;
 pub mod traefik;

@@ -4,8 +4,6 @@
 
 use std::sync::Arc;
 
-use regex::Regex;
-
 use podlab_engine::SimDuration;
 use podlab_machine::cri::HttpRequest;
 use podlab_model::gateway::{
@@ -14,6 +12,7 @@ use podlab_model::gateway::{
 };
 
 use super::hosts;
+use super::patterns;
 use super::routing::{HeaderChange, header, weight_bucket};
 
 /// An HTTPRoute with validated backends.
@@ -224,7 +223,7 @@ fn path_rank(matcher: Option<&Pattern>, path: &str) -> Option<(u8, usize)> {
     match matcher.type_.as_deref() {
         Some("Exact") => (value == path).then_some((3, value.len())),
         Some("RegularExpression") => {
-            Regex::new(&format!("^(?:{value})$")).ok()?.is_match(path).then_some((2, value.len()))
+            patterns::compiled(format!("^(?:{value})$"))?.is_match(path).then_some((2, value.len()))
         }
         _ => {
             let bare = value.trim_end_matches('/');
@@ -236,9 +235,8 @@ fn path_rank(matcher: Option<&Pattern>, path: &str) -> Option<(u8, usize)> {
 
 fn pattern_matches(pattern: &Pattern, value: &str) -> bool {
     match pattern.type_.as_deref() {
-        Some("RegularExpression") => {
-            Regex::new(&format!("^(?:{})$", pattern.value)).is_ok_and(|regex| regex.is_match(value))
-        }
+        Some("RegularExpression") => patterns::compiled(format!("^(?:{})$", pattern.value))
+            .is_some_and(|regex| regex.is_match(value)),
         _ => pattern.value == value,
     }
 }
