@@ -324,8 +324,8 @@ impl Router<'_> {
             .status
             .iter()
             .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
-        let text = ip.to_string();
-        if !ingresses.flatten().any(|ingress| ingress.ip.as_ref() == Some(&text)) {
+        let mut addresses = ingresses.flatten().filter_map(|ingress| ingress.ip.as_deref());
+        if !addresses.any(|address| address.parse() == Ok(ip)) {
             return None;
         }
 

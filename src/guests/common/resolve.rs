@@ -177,7 +177,10 @@ pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
         return Some(address);
     }
 
-    let address = hosts_entries(kernel).into_iter().find(|entry| entry.has_name(name))?.address;
+    // Most names are not in the file, which is quicker to see than to parse it.
+    let text = hosts_text(kernel)
+        .filter(|text| text.to_ascii_lowercase().contains(&name.to_ascii_lowercase()))?;
+    let address = entries_in(&text).find(|entry| entry.has_name(name))?.address;
     // Only at its real address does a simulated machine reach its own NodePorts and host ports.
     let is_own = address == OWN_NAME_ADDRESS && kernel.sandbox.is_login();
     kernel.sandbox.config.ip.filter(|_| is_own).or(Some(address))
@@ -200,19 +203,23 @@ impl HostsEntry {
 
 /// The `/etc/hosts` of the Pod, or for somebody who is logged in, that of the machine.
 pub fn hosts_entries(kernel: &mut Kernel<'_>) -> Vec<HostsEntry> {
+    hosts_text(kernel).iter().flat_map(|text| entries_in(text)).collect()
+}
+
+fn hosts_text(kernel: &mut Kernel<'_>) -> Option<String> {
     let files = if kernel.sandbox.is_login() {
         &kernel.shared.host
     } else {
         kernel.sandbox.fill_pod_files()
     };
-    let Some(Node::File(file)) = files.get(&["etc", "hosts"]) else { return Vec::new() };
+    let Some(Node::File(file)) = files.get(&["etc", "hosts"]) else { return None };
+    Some(String::from_utf8_lossy(&file.bytes()).into_owned())
+}
 
-    let text = file.bytes();
-    let text = String::from_utf8_lossy(&text);
-    let entries = text.lines().filter_map(|line| {
+fn entries_in(text: &str) -> impl Iterator<Item = HostsEntry> {
+    text.lines().filter_map(|line| {
         let mut words = line.split('#').next()?.split_whitespace();
         let address = words.next()?.parse().ok()?;
         Some(HostsEntry { address, names: words.map(str::to_owned).collect() })
-    });
-    entries.collect()
+    })
 }

@@ -49,8 +49,7 @@ pub struct Program {
     /// Memory held by the backing component or data server.
     pub(super) held_bytes: u64,
     /// `memory.start` of the spec once it has been read, unless it has placeholders.
-    pub(super) start_bytes: Option<u64>,
-    pub(super) grown_until: Option<SimTime>,
+    pub(super) memory_curve: Option<super::usage::MemoryCurve>,
     pub(super) cpu_spent: SimDuration,
     pub(super) pace: Pace,
     /// Whether a request has ever had to wait for CPU.
@@ -121,8 +120,7 @@ impl Program {
             busy_until: SimTime::ZERO,
             leaked_bytes: 0,
             held_bytes: 0,
-            start_bytes: None,
-            grown_until: None,
+            memory_curve: None,
             cpu_spent: SimDuration::ZERO,
             pace: Pace::default(),
             has_waited: false,
@@ -260,7 +258,7 @@ impl Program {
         let operand = argv.iter().skip(1).find(|arg| !arg.starts_with('-'));
         if operand.is_some_and(|file| ctx.read(file).is_ok()) {
             self.spec = Arc::new(subcommand.clone());
-            self.start_bytes = None;
+            self.memory_curve = None;
             self.unread_options.clear();
         }
     }

@@ -1,8 +1,8 @@
 //! Expands `${…}` in the templates of a program spec.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
 use podlab_machine::cri::HttpRequest;
 use podlab_machine::http::{split_target, url_decode};
 use podlab_machine::image::spec::Template;
@@ -16,14 +16,24 @@ pub struct Scope {
     argv: Arc<[String]>,
     env: Arc<Variables>,
     hostname: Arc<str>,
-    ip: String,
-    request: SortedMap<&'static str, String>,
-    query: SortedMap<String, String>,
+    ip: Option<IpAddr>,
+    request: Option<Request>,
+    status: Option<u16>,
+}
+
+/// What a template can say about a request. It is formatted only if one asks.
+#[derive(Clone, Debug)]
+struct Request {
+    target: Arc<str>,
+    method: Arc<str>,
+    from: Option<IpAddr>,
+    number: u64,
+    body: Vec<u8>,
 }
 
 /// Expands a template for a process. Most have no placeholder, and then no scope is made.
 pub(super) fn fill(Template(text): &Template, host: HostPid, kernel: &Kernel<'_>) -> String {
-    if text.contains("${") { Scope::for_process(host, kernel).expand(text) } else { text.clone() }
+    if text.contains('$') { Scope::for_process(host, kernel).expand(text) } else { text.clone() }
 }
 
 impl Scope {
@@ -35,7 +45,7 @@ impl Scope {
             argv: Arc::clone(&process.argv),
             env: Arc::clone(&process.env),
             hostname: Arc::clone(&config.hostname),
-            ip: config.ip.map_or_else(String::new, |ip| ip.to_string()),
+            ip: config.ip,
             ..Self::default()
         }
     }
@@ -55,27 +65,20 @@ impl Scope {
     /// Adds the request variables; `requests` is the count so far.
     #[must_use]
     pub fn with_request(mut self, request: &HttpRequest, requests: u64) -> Self {
-        let (path, query) = split_target(&request.path);
-        self.request.extend([
-            ("path", path.to_owned()),
-            ("method", request.method.to_string()),
-            ("from", request.client_address()),
-            ("requests", requests.to_string()),
-            ("body", String::from_utf8_lossy(&request.body).into_owned()),
-        ]);
-
-        self.query.clear();
-        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            self.query.insert(name.to_owned(), url_decode(value));
-        }
+        self.request = Some(Request {
+            target: Arc::clone(&request.path),
+            method: Arc::clone(&request.method),
+            from: request.from,
+            number: requests,
+            body: request.body.clone(),
+        });
         self
     }
 
     /// Adds `${status}`.
     #[must_use]
     pub fn with_status(mut self, status: u16) -> Self {
-        self.request.insert("status", status.to_string());
+        self.status = Some(status);
         self
     }
 
@@ -83,7 +86,7 @@ impl Scope {
     pub fn expand(&self, text: &str) -> String {
         let mut expanded = String::with_capacity(text.len());
         let mut rest = text;
-        while let Some(start) = rest.find("${") {
+        while let Some(start) = find_pair(rest, *b"${") {
             let Some(end) = closing_brace(&rest[start..]) else { break };
             expanded.push_str(&rest[..start]);
             expanded.push_str(&self.value(&rest[start + 2..start + end]));
@@ -95,7 +98,7 @@ impl Scope {
 
     /// The value of what stands between `${` and `}`.
     fn value(&self, expression: &str) -> String {
-        if let Some((name, alternative)) = expression.split_once(":+") {
+        if let Some((name, alternative)) = split_at_pair(expression, *b":+") {
             return if self.value(name).is_empty() {
                 String::new()
             } else {
@@ -103,15 +106,18 @@ impl Scope {
             };
         }
 
-        let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
+        let (name, default) = split_at_pair(expression, *b":-").unwrap_or((expression, ""));
         let found = match name.split_once(':') {
             Some(("env", name)) => self.env.get(name).cloned(),
             Some(("arg", name)) => self.argument(name),
-            Some(("query", name)) => self.query.get(name).cloned(),
+            Some(("query", name)) => {
+                self.request.as_ref().and_then(|request| request.parameter(name))
+            }
             _ => match name {
                 "hostname" => Some(self.hostname.to_string()),
-                "ip" => Some(self.ip.clone()),
-                name => self.request.get(name).cloned(),
+                "ip" => self.ip.map(|ip| ip.to_string()),
+                "status" => self.status.map(|status| status.to_string()),
+                name => self.request.as_ref().and_then(|request| request.value(name)),
             },
         };
         // As with `:-` in a shell, an empty value counts as unset.
@@ -141,6 +147,44 @@ impl Scope {
         }
         None
     }
+}
+
+impl Request {
+    fn value(&self, name: &str) -> Option<String> {
+        match name {
+            "path" => Some(split_target(&self.target).0.to_owned()),
+            "method" => Some(self.method.to_string()),
+            "from" => self.from.map(|address| address.to_string()),
+            "requests" => Some(self.number.to_string()),
+            "body" => Some(String::from_utf8_lossy(&self.body).into_owned()),
+            _ => None,
+        }
+    }
+
+    /// The last value of a query parameter.
+    fn parameter(&self, name: &str) -> Option<String> {
+        let pairs = split_target(&self.target).1.split('&').filter(|pair| !pair.is_empty());
+        let mut pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+        pairs.rfind(|(own, _)| *own == name).map(|(_, value)| url_decode(value))
+    }
+}
+
+/// For such short texts, this is several times quicker than `str::find`, which prepares its needle.
+fn find_pair(text: &str, [first, second]: [u8; 2]) -> Option<usize> {
+    let bytes = text.as_bytes();
+    let mut index = 1;
+    while index < bytes.len() {
+        if bytes[index] == second && bytes[index - 1] == first {
+            return Some(index - 1);
+        }
+        index += 1;
+    }
+    None
+}
+
+fn split_at_pair(text: &str, pair: [u8; 2]) -> Option<(&str, &str)> {
+    let index = find_pair(text, pair)?;
+    Some((&text[..index], &text[index + 2..]))
 }
 
 /// The index of the brace that closes the leading `${`. Defaults may contain nested braces.

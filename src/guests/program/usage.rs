@@ -16,6 +16,20 @@ const GROWTH_STEP: SimDuration = SimDuration::from_millis(250);
 /// figure is an estimate: on v1.34, the report of a SIGKILL alone took 0.3 s or more.
 const STARVING_TIME: SimDuration = SimDuration::from_millis(500);
 
+/// The memory of a program over time, in bytes, without that of its requests and its data.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct MemoryCurve {
+    start: u64,
+    growth: Option<Growth>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Growth {
+    target: u64,
+    from: SimTime,
+    span: SimDuration,
+}
+
 impl Program {
     /// When it will be killed, if it is starting and its container has no room for that.
     pub(super) fn starves_at(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
@@ -40,37 +54,38 @@ impl Program {
             return Err(ExitStatus::OomKilled);
         }
 
-        if self.grown_until.is_none() {
-            let over = self.resolve_duration(&self.spec.memory.over, host, kernel);
-            let after = self.resolve_duration(&self.spec.memory.after, host, kernel);
-            self.grown_until = Some(match self.spec.memory.grow_to {
-                Some(_) => self.started_at + after + over,
-                None => self.started_at,
-            });
-        }
-
-        let until = self.grown_until.filter(|until| *until > kernel.now);
+        let end_of_growth =
+            self.memory_curve(host, kernel).growth.map(|growth| growth.from + growth.span);
+        let until = end_of_growth.filter(|until| *until > kernel.now);
         Ok(until.map(|until| until.min(kernel.now + GROWTH_STEP)))
     }
 
     fn memory_usage(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
-        let memory = &self.spec.memory;
-        let start =
-            self.start_bytes.unwrap_or_else(|| self.resolve_bytes(&memory.start, host, kernel));
-        if self.start_bytes.is_none() && !memory.start.0.contains("${") {
-            self.start_bytes = Some(start);
-        }
-
-        let used = self.leaked_bytes + self.held_bytes + memory.per_request.0 * self.in_flight;
-        let Some(target) = &memory.grow_to else { return start + used };
+        let MemoryCurve { start, growth } = self.memory_curve(host, kernel);
+        let used =
+            self.leaked_bytes + self.held_bytes + self.spec.memory.per_request.0 * self.in_flight;
+        let Some(Growth { target, from, span }) = growth else { return start + used };
 
         // Memory grows in a straight line from `start` to `target`.
-        let target = self.resolve_bytes(target, host, kernel);
-        let over = self.resolve_duration(&memory.over, host, kernel).as_micros().max(1);
-        let growth_start = self.started_at + self.resolve_duration(&memory.after, host, kernel);
-        let grown = kernel.now.since(growth_start).as_micros().min(over);
+        let over = span.as_micros().max(1);
+        let grown = kernel.now.since(from).as_micros().min(over);
         let gain = u128::from(target.saturating_sub(start)) * u128::from(grown) / u128::from(over);
         start + u64::try_from(gain).unwrap_or(u64::MAX) + used
+    }
+
+    /// Its templates depend only on the arguments and the environment, which a running program keeps.
+    fn memory_curve(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> MemoryCurve {
+        if let Some(curve) = self.memory_curve {
+            return curve;
+        }
+        let memory = &self.spec.memory;
+        let growth = memory.grow_to.as_ref().map(|target| Growth {
+            target: self.resolve_bytes(target, host, kernel),
+            from: self.started_at + self.resolve_duration(&memory.after, host, kernel),
+            span: self.resolve_duration(&memory.over, host, kernel),
+        });
+        let start = self.resolve_bytes(&memory.start, host, kernel);
+        *self.memory_curve.insert(MemoryCurve { start, growth })
     }
 
     /// Current CPU usage in millicores.

@@ -312,7 +312,7 @@ impl Shell {
         let ScriptCursor { text, at, line, origin } = text;
         let before = at;
         let mut parser = Parser::of_shell(&text, at, line, &self.state);
-        let found = parser.next_line().and_then(|items| {
+        let found = parser.first_line(&text).and_then(|items| {
             Ok(self.parse_with_aliases(&text[before..parser.position().0], line)?.or(items))
         });
         self.state.bash.compound_lines.extend(std::mem::take(&mut parser.compound_lines));

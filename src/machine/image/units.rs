@@ -37,13 +37,12 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
         let (number, tail) = split_number(rest);
         let (unit, tail) =
             tail.split_at(tail.find(|c: char| c.is_ascii_digit()).unwrap_or(tail.len()));
-        let (unit, factor) = match unit {
-            "" => ("s", 1),
-            "d" => ("h", 24),
-            _ => (unit, 1),
+        let micros = match unit {
+            "" => SimDuration::parse(&format!("{number}s"))?.as_micros(),
+            "d" => SimDuration::parse(&format!("{number}h"))?.as_micros().checked_mul(24)?,
+            _ => SimDuration::parse(&rest[..rest.len() - tail.len()])?.as_micros(),
         };
-        let micros = SimDuration::parse(&format!("{number}{unit}"))?.as_micros();
-        total = total.checked_add(micros.checked_mul(factor)?)?;
+        total = total.checked_add(micros)?;
         rest = tail;
     }
     Some(SimDuration::from_micros(total))

@@ -369,8 +369,7 @@ fn is_cluster_ip(service: &Service, ip: IpAddr) -> bool {
 }
 
 fn is_load_balancer_ip(service: &Service, ip: IpAddr) -> bool {
-    let ip = ip.to_string();
-    load_balancer_ips(service).any(|known| known == ip)
+    load_balancer_ips(service).any(|known| known.parse() == Ok(ip))
 }
 
 /// `spec.loadBalancerSourceRanges`.

@@ -12,6 +12,7 @@ mod brace;
 mod command;
 mod compound;
 mod error;
+mod known_lines;
 mod lexer;
 mod parameter;
 mod test;
@@ -38,7 +39,7 @@ type ParseResult<T> = Result<T, SyntaxError>;
 const DEPTH_MAX: u32 = 60;
 
 /// Whether `@(a|b)` and its like are parts of words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum ExtendedGlobs {
     Off,
     On,
