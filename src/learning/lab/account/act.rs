@@ -34,8 +34,7 @@ pub(crate) struct Act {
     pub(crate) at: SimTime,
     /// `None` if nothing would have happened without it.
     pub(crate) replay: Option<Replay>,
-    /// Whether it is the first act in a cluster that looked calm. Its replay is rarely needed then.
-    pub(crate) is_alone: bool,
+    pub(crate) company: Company,
     /// Whether something else was broken, or had not been repaired, when it began.
     pub(crate) is_amid_trouble: bool,
     pub(crate) has_expectations: bool,
@@ -71,6 +70,17 @@ pub(crate) struct Act {
     /// What was broken before it.
     pub(crate) earlier: Option<Message>,
     pub(crate) backends: Arc<SortedMap<ObjectKey, Backend>>,
+}
+
+/// What else may cause trouble after an act, which decides how much of its replay is needed.
+#[derive(Clone, Copy, Default)]
+pub(crate) enum Company {
+    /// It is the first act, in a cluster that looked calm.
+    None,
+    /// It is the first act, but the cluster had not come to rest, for example after a rollout.
+    Unrest,
+    #[default]
+    EarlierActs,
 }
 
 impl Act {

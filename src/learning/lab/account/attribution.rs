@@ -7,7 +7,7 @@
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::ObjectKey;
 
-use super::act::Act;
+use super::act::{Act, Company};
 use super::replay::{Original, Replay};
 use crate::recording::{
     Ailment, Fact, LaneId, Line, Period, Recording, Requests, Span, State, Subject,
@@ -117,9 +117,15 @@ impl Attribution {
 impl Sweep<'_> {
     /// All that follows an act in a calm cluster is its doing, unless another workload crashes. That
     /// one may have only looked healthy.
-    fn replay_of<'a>(&self, act: &'a Act) -> Option<&'a Replay> {
+    fn replay_of(&self, act: &Act) -> Option<Replay> {
         let has_foreign_crash = self.crashed.iter().any(|workload| !act.aims.contains(workload));
-        act.replay.as_ref().filter(|_| !act.is_alone || has_foreign_crash)
+        let replay = act.replay.as_ref()?;
+        match act.company {
+            _ if has_foreign_crash => Some(replay.clone()),
+            Company::None => None,
+            Company::Unrest => Some(replay.until_calm()),
+            Company::EarlierActs => Some(replay.clone()),
+        }
     }
 
     /// The acts that may have caused something at this instant, the latest first.
@@ -164,7 +170,7 @@ impl Sweep<'_> {
             let may_drift = act.is_amid_trouble && act.is_narrow() && !is_target;
             let (lead, lag) = if may_drift { (DRIFT, DRIFT) } else { (LEAD, LAG) };
             let period = Period { from: at.saturating_sub(lead).max(replay.from), to: at + lag };
-            !happens(replay, original, period)
+            !happens(&replay, original, period)
         })
     }
 

@@ -20,6 +20,7 @@ use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::Symptom;
 
+pub(crate) use act::Company;
 pub(crate) use act::{Act, NoChange};
 pub use ending::Ending;
 pub(crate) use ending::{CALM, COMMAND_TIME_MAX, PATIENCE};

@@ -23,6 +23,8 @@ pub(crate) struct Replay {
     pub(super) from: SimTime,
     /// Whether a question only notes how far it has to be simulated, for [`Self::advance`].
     is_in_background: bool,
+    /// Whether a question takes a cluster that has become calm to stay so.
+    trusts_calm: bool,
     fork: Arc<Mutex<Fork>>,
 }
 
@@ -30,6 +32,8 @@ pub(crate) struct Replay {
 struct Fork {
     state: State,
     wanted_until: SimTime,
+    /// The same, unless it becomes calm before.
+    watched_until: SimTime,
     /// The repairs of earlier failures, in order.
     inputs: Vec<Entry<Input>>,
     /// Oldest first. The first is the beginning.
@@ -41,6 +45,7 @@ struct State {
     player: Player,
     recorder: Recorder,
     inputs_submitted: usize,
+    has_been_calm: bool,
 }
 
 /// A lane of the real recording, as a replay can recognise it.
@@ -54,19 +59,25 @@ impl Replay {
     /// `recorder` has seen nothing of the act.
     pub(crate) fn new(player: Player, recorder: Recorder) -> Self {
         let from = player.cluster().now();
-        let state = State { player, recorder, inputs_submitted: 0 };
+        let state = State { player, recorder, inputs_submitted: 0, has_been_calm: false };
         let fork = Fork {
             state,
             wanted_until: SimTime::ZERO,
+            watched_until: SimTime::ZERO,
             inputs: Vec::new(),
             checkpoints: Vec::new(),
         };
-        Self { from, is_in_background: false, fork: Arc::new(Mutex::new(fork)) }
+        Self { from, is_in_background: false, trusts_calm: false, fork: Arc::new(Mutex::new(fork)) }
     }
 
     /// For the live cluster, whose screen must not wait for it.
     pub(crate) fn in_background(player: Player, recorder: Recorder) -> Self {
         Self { is_in_background: true, ..Self::new(player, recorder) }
+    }
+
+    /// For the first act: once the cluster is calm without it, all that follows is its doing.
+    pub(super) fn until_calm(&self) -> Self {
+        Self { trusts_calm: true, ..self.clone() }
     }
 
     fn lock(&self) -> MutexGuard<'_, Fork> {
@@ -98,7 +109,9 @@ impl Replay {
 
     fn read<T>(&self, until: SimTime, read: impl FnOnce(&Recording) -> T) -> T {
         let mut fork = self.lock();
-        fork.wanted_until = fork.wanted_until.max(until);
+        let wanted =
+            if self.trusts_calm { &mut fork.watched_until } else { &mut fork.wanted_until };
+        *wanted = until.max(*wanted);
         if !self.is_in_background {
             fork.advance(self.from, u64::MAX);
         }
@@ -197,7 +210,8 @@ impl Replay {
 
 impl Fork {
     fn is_behind(&self) -> bool {
-        self.state.recorder.recording.until < self.wanted_until
+        let until = self.state.recorder.recording.until;
+        until < self.wanted_until || until < self.watched_until && !self.state.has_been_calm
     }
 
     fn advance(&mut self, from: SimTime, steps: u64) {
@@ -205,7 +219,7 @@ impl Fork {
         while self.is_behind() && self.state.player.cluster().steps() < last_step {
             self.keep_checkpoint();
 
-            let State { player, recorder, inputs_submitted } = &mut self.state;
+            let State { player, recorder, inputs_submitted, has_been_calm } = &mut self.state;
             let end = player.cluster().now() + recorder.interval(from);
             for entry in
                 self.inputs.iter().skip(*inputs_submitted).take_while(|entry| entry.at < end)
@@ -216,6 +230,7 @@ impl Fork {
             }
             player.run_for(end.since(player.cluster().now()));
             recorder.observe(player.cluster());
+            *has_been_calm = *has_been_calm || !recorder.is_unsettled(player.cluster());
         }
     }
 

@@ -14,7 +14,7 @@ use podlab_scenario::{Lesson, fault_syntax};
 
 use super::model::Model;
 use crate::account::{
-    Account, Act, COMMAND_TIME_MAX, Ending, NoChange, Replay, Unmeasured, Warning,
+    Account, Act, COMMAND_TIME_MAX, Company, Ending, NoChange, Replay, Unmeasured, Warning,
 };
 use crate::live::{Retry, Standing, Step, StepKind};
 use crate::recorder::{Recorder, first_trouble};
@@ -237,14 +237,17 @@ impl Item {
             return self.fail(LabError::Refused(stage.recorder.recording.secrets.hide(&error)));
         }
 
-        let is_first = stage.acts.iter().all(|act| act.only_looks);
-        let is_alone = is_first && !stage.recorder.is_unsettled(stage.cluster);
+        let company = match stage.acts.iter().all(|act| act.only_looks) {
+            true if stage.recorder.is_unsettled(stage.cluster) => Company::Unrest,
+            true => Company::None,
+            false => Company::EarlierActs,
+        };
         let fork = if self.only_looks() { None } else { stage.schedule.fork_without(index) };
         let replay = fork.map(|player| Replay::new(player, stage.recorder.clone()));
 
         let mut act = Act {
             replay,
-            is_alone,
+            company,
             has_expectations: self.cue.expect.is_some(),
             ..self.act(at, stage)
         };
