@@ -13,6 +13,13 @@ pub fn use_threads(spawn: Spawn) {
     SPAWN.get_or_init(|| spawn);
 }
 
+/// How many tasks are worth running at once.
+pub(crate) fn lanes() -> usize {
+    static CORES: OnceLock<usize> = OnceLock::new();
+    let cores = || std::thread::available_parallelism().map_or(1, usize::from);
+    if SPAWN.get().is_some() { *CORES.get_or_init(cores) } else { 1 }
+}
+
 pub(crate) trait Work: Send + 'static {
     /// Does a slice of the work, and returns whether all of it is done.
     fn advance(&mut self) -> bool;

@@ -8,7 +8,7 @@ use podlab_scenario::failure::Plan;
 use podlab_session::Cluster;
 
 use super::state::SIGNALS_PER_FRAME;
-use crate::background::{Task, Work};
+use crate::background::{self, Task, Work};
 
 #[derive(Default)]
 pub struct FixTests(Option<Tests>);
@@ -21,8 +21,8 @@ struct Tests {
 enum Stage {
     /// The failure runs once without a fix, which shows how long the others have to be watched.
     Baseline(Task<Baseline>),
-    /// With the row that is running.
-    Comparing(Box<Comparison>, Option<Task<Series>>),
+    /// With a task for each of the first rows that have not ended.
+    Comparing(Box<Comparison>, Vec<Task<Series>>),
     /// The failure did not happen in the copy.
     Impossible,
 }
@@ -113,17 +113,23 @@ impl FixTests {
         match stage {
             Stage::Baseline(task) => {
                 let Some(baseline) = task.poll() else { return false };
-                let comparing = |comparison| Stage::Comparing(Box::new(comparison), None);
+                let comparing = |comparison| Stage::Comparing(Box::new(comparison), Vec::new());
                 *stage = baseline.into_comparison().map_or(Stage::Impossible, comparing);
                 true
             }
             Stage::Comparing(comparison, running) => {
-                let Some(open) = comparison.open_series().next() else { return false };
-                let Some(done) = running.get_or_insert_with(|| Task::start(open.clone())).poll()
+                let waiting =
+                    comparison.open_series().take(background::lanes()).skip(running.len());
+                running.extend(waiting.map(|series| Task::start(series.clone())));
+
+                let mut polled = running.iter_mut().enumerate();
+                let Some((index, done)) =
+                    polled.find_map(|(index, task)| Some((index, task.poll()?)))
                 else {
                     return false;
                 };
-                (*open, *running) = (done, None);
+                running.remove(index);
+                *comparison.open_series().nth(index).expect("each task has its row") = done;
                 true
             }
             Stage::Impossible => false,
