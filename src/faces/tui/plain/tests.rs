@@ -297,7 +297,7 @@ fn a_number_does_nothing_without_a_selection_or_says_why_not() {
     let mut learner = Learner::new();
     assert_has(&learner.types(&["lab", "1"]), &["Select an object first"]);
     assert_has(&learner.types(&["select nonsense"]), &["No object has that name"]);
-    assert_has(&learner.types(&["0"]), &["nothing to repair"]);
+    assert_has(&learner.types(&["0"]), &["no repair to offer"]);
     assert_has(&learner.types(&["2"]), &["Select an object first"]);
 
     learner.types(&["select master-2", "1"]);
