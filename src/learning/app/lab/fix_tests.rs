@@ -122,14 +122,10 @@ impl FixTests {
                     comparison.open_series().take(background::lanes()).skip(running.len());
                 running.extend(waiting.map(|series| Task::start(series.clone())));
 
-                let mut polled = running.iter_mut().enumerate();
-                let Some((index, done)) =
-                    polled.find_map(|(index, task)| Some((index, task.poll()?)))
-                else {
-                    return false;
-                };
-                running.remove(index);
-                *comparison.open_series().nth(index).expect("each task has its row") = done;
+                // In order, because a fix is judged against the first row, which has none.
+                let Some(done) = running.first_mut().and_then(Task::poll) else { return false };
+                running.remove(0);
+                *comparison.open_series().next().expect("each task has its row") = done;
                 true
             }
             Stage::Impossible => false,
