@@ -66,26 +66,24 @@ pub(super) fn with_kubectl_separator(words: Vec<OsString>) -> Vec<OsString> {
     }
 }
 
-/// For `podlab a.yaml b.yaml`, and for `podlab -f PATH` as with kubectl.
-pub(super) fn for_several_paths(words: &[OsString]) -> Option<String> {
-    let arguments = words.get(1..)?;
-    let is_other_command = arguments.first().is_some_and(|word| {
-        word != "lab" && super::CommandLine::command().find_subcommand(word).is_some()
-    });
-    let paths = arguments.iter().filter(|word| *word != "lab" && *word != "-f").map(Path::new);
-    let paths = Vec::from_iter(paths);
-    if is_other_command || !paths.iter().all(|path| path.exists()) {
-        return None;
+/// Drops the `-f` that users of kubectl put before a path, and turns `podlab a.yaml b.yaml` into
+/// `podlab lab a.yaml b.yaml`.
+pub(super) fn with_plain_paths(mut words: Vec<OsString>) -> Vec<OsString> {
+    let is_command =
+        |word: &OsString| super::CommandLine::command().find_subcommand(word).is_some();
+    let is_path = |word: &OsString| Path::new(word).exists();
+    match words.get(1) {
+        Some(first) if first == "lab" || first == "-f" => words.retain(|word| word != "-f"),
+        Some(first) if is_path(first) && !is_command(first) => {}
+        _ => return words,
     }
 
-    let path = match paths[..] {
-        [path] if arguments.iter().any(|word| word == "-f") => path,
-        [first, _, ..] => {
-            let mut folders = first.ancestors().skip(1);
-            folders.find(|folder| paths.iter().all(|path| path.starts_with(folder)))?
-        }
-        _ => return None,
-    };
-    let path = if path.as_os_str().is_empty() { ".".into() } else { path.to_string_lossy() };
-    Some(format!("podlab opens one file or folder; try:\n  podlab {}\n", quoted(&path)))
+    if let [_, first, second, ..] = &words[..]
+        && first != "lab"
+        && is_path(first)
+        && is_path(second)
+    {
+        words.insert(1, "lab".into());
+    }
+    words
 }

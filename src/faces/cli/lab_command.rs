@@ -15,9 +15,10 @@ const NAME: &str = "lab";
 /// Arguments of `lab`.
 #[derive(Debug, Args)]
 pub(crate) struct Lab {
-    /// Run your own application instead of the shop: a manifest file or folder, a kustomization or
+    /// Run your own application instead of the shop: manifest files, a folder, a kustomization or
     /// a chart. This session is not stored, since manifests may contain Secrets.
-    pub(super) path: Option<PathBuf>,
+    #[arg(value_name = "PATH")]
+    pub(super) paths: Vec<PathBuf>,
     /// Start with a new cluster instead of continuing the last one.
     #[arg(long)]
     restart: bool,
@@ -42,7 +43,7 @@ pub(crate) struct Lab {
 }
 
 impl From<Lab> for Play {
-    fn from(Lab { restart, plain, seed, speed, serve, files, fetch, path: _ }: Lab) -> Self {
+    fn from(Lab { restart, plain, seed, speed, serve, files, fetch, paths: _ }: Lab) -> Self {
         Self {
             restart,
             plain,

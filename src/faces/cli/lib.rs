@@ -165,7 +165,7 @@ fn run_command(
     let ended = if let Some(overview) = help::of_topic(&words) {
         out.write_all(overview.as_bytes()).map(|()| 0).map_err(Failure::Io)
     } else {
-        match parse(&guesses::with_kubectl_separator(words)) {
+        match parse(&guesses::with_plain_paths(guesses::with_kubectl_separator(words))) {
             Ok(parsed) => dispatch(parsed, out, err, streams),
             Err(error) => show_usage(&error, out, &mut Console::new(err, streams.err)),
         }
@@ -190,10 +190,6 @@ fn run_command(
 fn parse(words: &[OsString]) -> Result<CommandLine, clap::Error> {
     if let Some(line) = lab_command::parse_as_folder(words) {
         return Ok(line);
-    }
-
-    if let Some(message) = guesses::for_several_paths(words) {
-        return Err(clap::Error::raw(ErrorKind::UnknownArgument, message));
     }
 
     let lenient = CommandLine::command().ignore_errors(true).try_get_matches_from(words).ok();
@@ -265,10 +261,8 @@ fn dispatch(
         Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),
         Command::Join(args) => class::join::join(&args, language, out),
-        Command::Lab(mut args) => match args.path.take() {
-            Some(path) => play::own_lab(&path, &args.into(), language, out),
-            None => play::lab(&args.into(), language, out),
-        },
+        Command::Lab(args) if args.paths.is_empty() => play::lab(&args.into(), language, out),
+        Command::Lab(args) => play::own_lab(&args.paths.clone(), &args.into(), language, out),
         Command::Play(args) if args.defaults_to_lab() => play::lab(&args, language, out),
         Command::Play(args) => match names::failure_to_play(&args) {
             Some(failure) => play::failure(failure, args, language, out),

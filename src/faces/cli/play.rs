@@ -11,7 +11,7 @@ use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
 use podlab_import::Dump;
-use podlab_import::as_written::{self, Machines, Way};
+use podlab_import::as_written::{self, Way};
 use podlab_scenario::bundle::references;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, Application, IncidentName};
@@ -132,29 +132,30 @@ pub(super) fn path(
         return home(&[path.to_owned()], language);
     }
 
-    let (files, runnable) = load_for_lab(path, language);
+    let (files, runnable) = load_for_lab(&[path.to_owned()], language);
     play_runnable(&runnable?, files, &args::Play::of_path(path, fetch), language, out)
 }
 
 /// `podlab lab PATH`: opens manifests on the lab's machines.
 pub(super) fn own_lab(
-    path: &Path,
+    paths: &[PathBuf],
     args: &args::Play,
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
     check_speed(args.speed)?;
-    let shown = path.to_string_lossy();
-    if !path.exists() {
+    if let Some(missing) = paths.iter().find(|path| !path.exists()) {
+        let shown = missing.display();
         return Err(Failure::input(format!(
             "{shown}: no such file or folder; `podlab lab` takes your manifests, and `podlab play` \
              takes the name of a scenario or a failure"
         )));
     }
 
-    let (files, runnable) = load_for_lab(path, language);
+    let (files, runnable) = load_for_lab(paths, language);
     let runnable = runnable?;
     if !runnable.is_of_manifests {
+        let shown = paths[0].to_string_lossy();
         return Err(Failure::input(format!(
             "{shown} is a scenario, which defines its own cluster; open it with `podlab play {}`",
             quoted(&shown)
@@ -164,11 +165,11 @@ pub(super) fn own_lab(
 }
 
 fn load_for_lab(
-    path: &Path,
+    paths: &[PathBuf],
     language: Option<LanguageTag>,
 ) -> (WatchedFiles, Result<Runnable, Failure>) {
     let locale = Locale::new(language.map(LanguageTag::own_words).unwrap_or_default());
-    WatchedFiles::while_loading(|visits| Runnable::at(path, Machines::Lab, &locale, visits))
+    WatchedFiles::while_loading(|visits| Runnable::in_lab(paths, &locale, visits))
 }
 
 /// `files` are those that it was loaded from.
@@ -189,7 +190,7 @@ fn play_runnable(
         return run_as_asked(&mut app, args, out);
     }
     prepare(&mut app, args);
-    run_until_left(&mut app, files)?;
+    run_until_left(&mut app, files, &runnable.several_files)?;
     Ok(0)
 }
 
@@ -458,17 +459,19 @@ fn play_imported(
 }
 
 pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
-    run_until_left(app, WatchedFiles::default())
+    run_until_left(app, WatchedFiles::default(), &[])
 }
 
 /// Reads the file of the open experiment again, and returns the files to watch.
-fn reload(app: &mut App) -> WatchedFiles {
+fn reload(app: &mut App, several_files: &[PathBuf]) -> WatchedFiles {
     let Some(path) = saved_file::path(app) else { return WatchedFiles::default() };
     let locale = Locale::new(app.language());
     let is_in_lab = app.session().is_some_and(|session| catalog::is_own_lab(session.scenario()));
     let (files, saved) = WatchedFiles::while_loading(|visits| {
-        if is_in_lab {
-            Runnable::at(Path::new(&*path), Machines::Lab, &locale, visits)
+        if is_in_lab && *path == runnable::listed(several_files) {
+            Runnable::in_lab(several_files, &locale, visits)
+        } else if is_in_lab {
+            Runnable::in_lab(&[PathBuf::from(&*path)], &locale, visits)
         } else {
             Runnable::open(&path, &locale, visits)
         }
@@ -479,8 +482,9 @@ fn reload(app: &mut App) -> WatchedFiles {
     files
 }
 
-/// `files` are those of the experiment that is open already.
-fn run_until_left(app: &mut App, files: WatchedFiles) -> io::Result<()> {
+/// `files` are those of the experiment that is open already, and `several_files` those of
+/// [`Runnable::several_files`].
+fn run_until_left(app: &mut App, files: WatchedFiles, several_files: &[PathBuf]) -> io::Result<()> {
     if environment::variable("PODLAB_REDUCED_MOTION").is_some_and(|value| !value.is_empty()) {
         app.set_motion(Motion::Reduced);
     }
@@ -493,7 +497,7 @@ fn run_until_left(app: &mut App, files: WatchedFiles) -> io::Result<()> {
     progress_line::watch()?;
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
-    let ended = watched_files::run(app, screen.terminal(), files, reload);
+    let ended = watched_files::run(app, screen.terminal(), files, |app| reload(app, several_files));
     // The terminal is restored first, so that a warning about saving stays readable.
     drop(screen);
 

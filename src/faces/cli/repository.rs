@@ -68,6 +68,40 @@ impl Repository {
         }
     }
 
+    /// Several manifest files as one way to deploy.
+    pub(super) fn of_files(paths: &[PathBuf]) -> Result<Self, Failure> {
+        let mut files = Vec::new();
+        for path in paths {
+            if path.is_dir() || stands_for_folder(path) {
+                return Err(refusal(path, "open a folder, a kustomization or a chart on its own"));
+            }
+            let content = read_bytes(path)?;
+            if is_lesson(&content) {
+                return Err(refusal(path, "this is a scenario; open it on its own"));
+            }
+            let folder = folder_of(path).canonicalize()?;
+            files.push((folder.join(path.file_name().unwrap_or_default()), content));
+        }
+
+        let mut folders = files.iter().take(1).flat_map(|(first, _)| first.ancestors().skip(1));
+        let root = folders.find(|folder| files.iter().all(|(file, _)| file.starts_with(folder)));
+        let root = root.ok_or_else(|| Failure::input("the files have no folder in common"))?;
+        let ways = files.iter().flat_map(|(file, content)| {
+            let inner = file.iter().skip(root.iter().count()).map(|part| part.to_string_lossy());
+            Ways::of_file(&Vec::from_iter(inner).join("/"), content.clone()).all
+        });
+
+        // Messages name the files from the current folder if they can.
+        let current = Path::new(".").canonicalize()?;
+        Ok(Self {
+            root: root.strip_prefix(current).unwrap_or(root).to_owned(),
+            part: String::new(),
+            ways: Ways { all: Vec::from_iter(ways.reduce(Way::and)), unused: Vec::new() },
+            unreadable: Vec::new(),
+            broken_links: Vec::new(),
+        })
+    }
+
     fn of_folder(path: &Path, visits: Option<&Visits>) -> Result<Self, Failure> {
         let mut root = path.to_owned();
         let mut part = String::new();

@@ -29,6 +29,8 @@ pub(super) struct Runnable {
     pub(super) notes: Vec<String>,
     /// The manifests that could not be read, each with the reason.
     pub(super) skipped: Vec<String>,
+    /// The manifest files, if the user has named more than one.
+    pub(super) several_files: Vec<PathBuf>,
 }
 
 impl Runnable {
@@ -38,9 +40,26 @@ impl Runnable {
         Self::at(&path, Machines::Default, locale, visits)
     }
 
+    /// Opens one file or folder, or several manifest files, on the lab's machines.
+    pub(super) fn in_lab(
+        paths: &[PathBuf],
+        locale: &Locale,
+        visits: &Visits,
+    ) -> Result<Self, Failure> {
+        if let [path] = paths {
+            return Self::at(path, Machines::Lab, locale, visits);
+        }
+
+        paths.iter().for_each(|path| visits.note(path));
+        let repository = Repository::of_files(paths)?;
+        let shown = PathBuf::from(listed(paths));
+        let runnable = Self::of_manifests(&shown, &repository, Machines::Lab, locale, visits)?;
+        Ok(Self { several_files: paths.to_vec(), ..runnable })
+    }
+
     /// Opens a file or folder, even if a built-in scenario has its name. A scenario file brings its
     /// own machines.
-    pub(super) fn at(
+    fn at(
         path: &Path,
         machines: Machines,
         locale: &Locale,
@@ -69,7 +88,13 @@ impl Runnable {
     }
 
     fn of(scenario: Arc<Scenario>) -> Self {
-        Self { scenario, is_of_manifests: false, notes: Vec::new(), skipped: Vec::new() }
+        Self {
+            scenario,
+            is_of_manifests: false,
+            notes: Vec::new(),
+            skipped: Vec::new(),
+            several_files: Vec::new(),
+        }
     }
 
     fn of_folder(
@@ -126,8 +151,13 @@ impl Runnable {
             findings.into_iter().map(|finding| mistakes::as_load_error(finding).to_string()),
         );
         let skipped = repository.skipped().map(ToString::to_string).collect();
-        Ok(Self { scenario: Arc::new(scenario), is_of_manifests: true, notes, skipped })
+        Ok(Self { is_of_manifests: true, notes, skipped, ..Self::of(Arc::new(scenario)) })
     }
+}
+
+/// What stands for several files where a scenario has its path.
+pub(super) fn listed(paths: &[PathBuf]) -> String {
+    Vec::from_iter(paths.iter().map(|path| path.to_string_lossy())).join(", ")
 }
 
 /// The file or folder that a name stands for, unless that is a course, is in Killercoda's format, or

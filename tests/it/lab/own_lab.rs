@@ -154,15 +154,33 @@ fn the_lab_refuses_what_is_no_application() {
     }
 }
 
+fn folder_with_three_files() -> tempfile::TempDir {
+    let folder = folder_with("svc.yaml", &service("api", "ClusterIP", 80));
+    fs::create_dir(folder.path().join("app")).unwrap();
+    fs::write(folder.path().join("app/a.yaml"), deployment("api", "image: nginx", "")).unwrap();
+    fs::write(folder.path().join("app/b.yaml"), deployment("other", "image: nginx", "")).unwrap();
+    folder
+}
+
 #[test]
-fn several_files_and_the_flag_of_kubectl_lead_to_the_command_that_works() {
-    let folder = tempfile::tempdir().unwrap();
-    std::fs::create_dir(folder.path().join("app")).unwrap();
-    for name in ["app/a.yaml", "app/b.yaml"] {
-        std::fs::write(folder.path().join(name), application()).unwrap();
-    }
-    for line in ["app/a.yaml app/b.yaml", "lab app/a.yaml app/b.yaml", "-f app", "lab -f app"] {
-        let (code, output) = crate::harness::podlab(folder.path(), line);
-        assert!(code == 2 && output.trim_end().ends_with("podlab app"), "{line}: {output}");
-    }
+fn several_files_open_together_and_without_their_neighbours() {
+    let folder = folder_with_three_files();
+    let output = typed(folder.path(), "lab -f app/a.yaml -f app/../svc.yaml", &["objects"]);
+    assert_prints(&output, &["deployment/api", "service/api"]);
+    assert!(!output.contains("deployment/other"), "{output}");
+
+    let (code, output) = podlab(folder.path(), "app svc.yaml");
+    assert!(code == 2 && output.contains("app: open a folder"), "{output}");
+}
+
+#[slow]
+#[test]
+fn paths_open_with_or_without_the_flag_of_kubectl_and_are_followed() {
+    let folder = folder_with_three_files();
+    Terminal::start(folder.path(), "-f app").sees("master-3").sees("other");
+
+    let mut terminal = Terminal::start(folder.path(), "app/a.yaml svc.yaml");
+    terminal.sees("master-3").sees("1/1");
+    fs::write(folder.path().join("app/a.yaml"), deployment("renamed", "image: nginx", "")).unwrap();
+    terminal.sees("renamed");
 }
