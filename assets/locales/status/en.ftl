@@ -120,7 +120,7 @@ status-stopped = { $name } has stopped, and is being removed
 
 status-no-endpoints = Service { $name } has no ready endpoints
 status-no-service = Service { $name } does not exist
-status-misrouted = Service { $name } does not reach its Pods
+status-misrouted = Requests to Service { $name } go to a closed port
 status-claim-full = PVC { $name } is full
 status-claim-lost = PVC { $name } has lost its volume
 status-claim-terminating = PVC { $name } is Terminating

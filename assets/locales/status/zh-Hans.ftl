@@ -72,7 +72,7 @@ status-stopped = { $name } 已停止，正在被移除
 
 status-no-endpoints = Service { $name } 没有就绪的端点
 status-no-service = Service { $name } 不存在
-status-misrouted = Service { $name } 无法连到它的 Pod
+status-misrouted = 发往 Service { $name } 的请求遇到未开放的端口
 status-claim-full = PVC { $name } 已满
 status-claim-lost = PVC { $name } 失去了它的卷
 status-claim-terminating = PVC { $name } 处于 Terminating

@@ -72,7 +72,7 @@ status-stopped = { $name } 已停止，正在被移除
 
 status-no-endpoints = Service { $name } 沒有就緒的端點
 status-no-service = Service { $name } 不存在
-status-misrouted = Service { $name } 無法連到它的 Pod
+status-misrouted = 送往 Service { $name } 的請求遇到未開啟的連接埠
 status-claim-full = PVC { $name } 已滿
 status-claim-lost = PVC { $name } 失去了它的磁碟區
 status-claim-terminating = PVC { $name } 處於 Terminating
