@@ -23,7 +23,7 @@ use crate::widget::text;
 
 /// The Source tab has the whole of a longer text.
 const SAY_ROWS_MAX: usize = 5;
-const COMMAND_ROWS_MAX: usize = 2;
+const COMMAND_ROWS_MAX: usize = 3;
 /// The step's number and its key take about this much of the heading.
 const HEADING_COLUMNS: usize = 38;
 
