@@ -59,6 +59,47 @@ fn runs_for_variants(plays_variants: bool) -> Variants {
     variants
 }
 
+/// A minute of 100 requests a second through an Ingress with eight paths.
+#[divan::bench(args = [false, true], sample_count = 5)]
+fn ingress_with_regular_expressions(bencher: Bencher<'_, '_>, uses_regex: bool) {
+    let (path_type, suffix) =
+        if uses_regex { ("ImplementationSpecific", "(/|$)(.*)") } else { ("Prefix", "") };
+    let paths = String::from_iter((0..8).map(|number| {
+        format!("{{path: '/part-{number}{suffix}', pathType: {path_type}, backend: {BACKEND}}},")
+    }));
+    let scenario = INGRESS.replace("USES_REGEX", &uses_regex.to_string()).replace("PATHS", &paths);
+    let text = scenario + &WORKLOAD.replace("NAME", "web").replace("nginx", "traefik/whoami");
+    let scenario = podlab_scenario::load("ingress.yaml", &text).expect("it loads");
+    let start = Run::open(Arc::new(scenario), 1).expect("it opens");
+
+    bencher.with_inputs(|| start.clone()).bench_local_values(|mut run| {
+        run.run_for(SimDuration::from_secs(60));
+        run
+    });
+}
+
+const BACKEND: &str = "{service: {name: web, port: {number: 80}}}";
+
+const INGRESS: &str = "apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: ingress}
+spec:
+  cluster: {addons: [metallb, ingress-nginx]}
+  load: [{name: users, target: 'http://192.168.10.240/part-5/orders', rate: 100, from: outside}]
+---
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: {name: pool, namespace: metallb-system}
+spec: {addresses: [192.168.10.240/32]}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: web
+  annotations: {nginx.ingress.kubernetes.io/use-regex: 'USES_REGEX'}
+spec: {ingressClassName: nginx, rules: [{http: {paths: [PATHS]}}]}
+";
+
 /// An experiment in which a Pod is deleted every half minute, with each workload in turn.
 fn generated(entries: usize, workloads: usize, minutes: usize) -> Programme {
     let timeline = String::from_iter((0..entries).map(|it| {
