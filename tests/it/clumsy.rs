@@ -30,6 +30,7 @@ fn test(lesson: &str, flags: &str) -> (bool, String) {
     (code == 0, printed)
 }
 
+#[slow]
 #[test]
 fn a_dead_end_is_a_warning_or_an_error_until_the_screen_offers_undo() {
     let (has_passed, printed) = test(TRAP, "--clumsy --seeds 2");

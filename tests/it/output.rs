@@ -103,6 +103,7 @@ fn kubectl_writes_its_errors_to_standard_error() {
     assert_eq!(output.status.code(), Some(1));
 }
 
+#[slow]
 #[test]
 fn grades_show_chinese_names_in_a_terminal_and_in_excel() {
     let folder = tempfile::tempdir().unwrap();
@@ -151,6 +152,7 @@ const PRINTING_COMMANDS: [&str; 12] = [
     "play --plain flag.yaml",
 ];
 
+#[slow]
 #[test]
 fn a_closed_pipe_ends_a_command_quietly_but_not_with_success() {
     let folder = folder_with_inputs();
@@ -166,6 +168,7 @@ fn a_closed_pipe_ends_a_command_quietly_but_not_with_success() {
     }
 }
 
+#[slow]
 #[test]
 #[cfg(target_os = "linux")]
 fn output_to_a_full_disk_is_an_error() {

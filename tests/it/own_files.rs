@@ -210,6 +210,7 @@ fn store_attempt(data: &TempDir, inputs: &[serde_json::Value], padding: usize) {
     fs::write(data.path().join("attempts/empty-sandbox-1.jsonl"), text + "{\"at\":1}\n").unwrap();
 }
 
+#[slow]
 #[test]
 fn an_attempt_of_more_than_64_mebibytes_opens() {
     let data = with_files(&[]);

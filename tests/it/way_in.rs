@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::harness::{Terminal, podlab};
+use crate::harness::{Terminal, podlab, slow};
 
 const LESSON: &str = "\
 apiVersion: podlab.dev/v1
@@ -29,6 +29,7 @@ fn seed_of_opened_lab(folder: &Path, line: &str) -> u64 {
     header["seed"].as_u64().unwrap()
 }
 
+#[slow]
 #[test]
 fn lab_and_a_bare_play_open_the_lab_with_their_flags() {
     for (line, seed) in [("lab", 1), ("lab --seed 7", 7), ("play", 1), ("play --seed 8", 8)] {
@@ -37,6 +38,7 @@ fn lab_and_a_bare_play_open_the_lab_with_their_flags() {
     }
 }
 
+#[slow]
 #[test]
 fn in_plain_mode_lab_is_play_lab_and_a_bare_play_still_lists_the_lessons() {
     let folder = tempfile::tempdir().unwrap();
@@ -63,6 +65,7 @@ fn bad_input_for_the_lab_is_reported() {
     }
 }
 
+#[slow]
 #[test]
 fn a_folder_called_lab_keeps_its_meaning_if_it_has_lessons() {
     let folder = tempfile::tempdir().unwrap();
@@ -75,6 +78,7 @@ fn a_folder_called_lab_keeps_its_meaning_if_it_has_lessons() {
     assert_eq!(seed_of_opened_lab(folder.path(), "lab"), 1);
 }
 
+#[slow]
 #[test]
 fn home_opens_a_scenario_file_of_the_current_folder_as_it_is_now() {
     let folder = tempfile::tempdir().unwrap();
@@ -88,6 +92,7 @@ fn home_opens_a_scenario_file_of_the_current_folder_as_it_is_now() {
     terminal.types("\r").sees("The kettle has boiled");
 }
 
+#[slow]
 #[test]
 fn the_cluster_beside_a_scenario_is_not_called_a_lesson() {
     let folder = tempfile::tempdir().unwrap();

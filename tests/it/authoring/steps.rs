@@ -100,6 +100,7 @@ fn a_lesson_without_solutions_in_its_steps_opens_at_its_last_step_too() {
     }
 }
 
+#[slow]
 #[test]
 fn the_solutions_of_the_steps_prove_the_lesson_and_a_setup_that_fails_is_reported() {
     let broken = STAGED.replace("delete configmap flag", "delete configmap flog");
@@ -157,6 +158,7 @@ fn a_failure_that_a_setup_could_not_cause_is_caused_after_the_repair() {
     assert!(session.lesson().is_solved(), "{:?}", troubles(session.lesson()));
 }
 
+#[slow]
 #[test]
 fn a_goal_that_holds_because_its_setup_has_failed_is_not_blamed() {
     let lesson = lesson_with(&[

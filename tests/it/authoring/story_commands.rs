@@ -1,7 +1,7 @@
 //! `podlab lint` and `podlab test` warn of a command in a story that cannot work.
 
 use super::{Folder, assert_has, lesson_with};
-use crate::harness::{each_lesson, small_lesson};
+use crate::harness::{each_lesson, slow, small_lesson};
 
 /// The small lesson with these commands in its story, and more fields for its step.
 fn story(commands: &[&str], fields: &str) -> Folder {
@@ -14,6 +14,7 @@ fn story(commands: &[&str], fields: &str) -> Folder {
     Folder::with(&[("a.yaml", &lesson)])
 }
 
+#[slow]
 #[test]
 fn a_command_that_cannot_work_is_a_warning_with_its_place_and_its_step() {
     let typos = ["kubectl get namspaces", "kubectl get pods --al", "kubeclt get pods"];

@@ -8,6 +8,7 @@ use podlab::session::Session;
 use podlab_scenario::{failure, load_stored, notes};
 
 use super::{Folder, assert_has, lesson_with};
+use crate::harness::slow;
 
 const INTRODUCTION: &str = "\
 apiVersion: podlab.dev/v1
@@ -70,6 +71,7 @@ fn a_lesson_that_is_only_read_passes_unless_its_goal_was_forgotten() {
     assert_has(&with("setup: [kubectl delete pod gone, "), &["FAIL  only read", "[exit 1]"]);
 }
 
+#[slow]
 #[test]
 fn only_the_handout_of_the_teacher_has_the_notes_of_steps() {
     let folder = course_with(COURSE, "failures: [spilt]");

@@ -171,6 +171,7 @@ fn constant_usage_above_the_limit_is_throttled_in_every_period() {
     ");
 }
 
+#[slow]
 #[test]
 fn periods_are_counted_while_anything_runs_however_little_of_the_quota_it_uses() {
     assert_snapshot!(play(r#"

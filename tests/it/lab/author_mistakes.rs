@@ -1,6 +1,7 @@
 //! An author's first guesses get advice that works.
 
 use super::experiments::{deployment, experiment, experiment_with, run};
+use crate::harness::slow;
 
 fn with_entry(entry: &str) -> (i32, String) {
     let (code, output) = run(&experiment(&format!("duration: 20s\n  timeline: [{entry}]")), "");
@@ -27,6 +28,7 @@ fn an_exit_code_for_a_command_leads_to_check_failed() {
     assert_eq!(with_entry(&entry("checkFailed: true")).0, 0);
 }
 
+#[slow]
 #[test]
 fn a_check_of_kubectl_leads_to_an_entry_that_detects_an_outage() {
     for check in ["kubectl: fails", "apiserver: down"] {
@@ -49,6 +51,7 @@ fn a_check_of_updated_pods_leads_to_the_field() {
     assert_eq!(with_entry(&entry("status.updatedReplicas")).0, 0);
 }
 
+#[slow]
 #[test]
 fn a_check_of_logs_leads_to_an_entry_that_searches_them() {
     let (code, output) = with_entry("{at: 1s, check: {deployment/web: {logs: bye}}}");

@@ -107,6 +107,18 @@ fn break_and_repair<'f>(
     lacking
 }
 
+fn is_main(failure: &Failure) -> bool {
+    ["pending", "sigterm", "no-endpoints", "emptydir-lost", "master-down", "quota-full", "rollout"]
+        .contains(&failure.name.as_str())
+}
+
+#[test]
+fn the_main_failures_work_in_the_lab() {
+    let main = failure::built_in().iter().filter(|failure| is_main(failure));
+    assert_eq!(break_and_repair(lab(), main), [""; 0]);
+}
+
+#[slow]
 #[test]
 fn every_failure_works_in_the_lab() {
     assert_eq!(break_and_repair(lab(), failure::built_in().iter()), [""; 0]);
@@ -117,20 +129,8 @@ fn break_application(index: usize) {
     let cluster = Stage::new(&Application::built_in()[index]).unwrap().install(&[]).unwrap();
 
     // The sample has every failure in the first application, and the main ones in the others.
-    let is_main = |name: &str| {
-        [
-            "pending",
-            "sigterm",
-            "no-endpoints",
-            "emptydir-lost",
-            "master-down",
-            "quota-full",
-            "rollout",
-        ]
-        .contains(&name)
-    };
     let mut failures = Vec::from_iter(failure::built_in());
-    failures.retain(|failure| sweep(index == 0 || is_main(&failure.name), true));
+    failures.retain(|failure| sweep(index == 0 || is_main(failure), true));
 
     let lacking = break_and_repair(&cluster, failures.iter().copied());
     assert!(lacking.len() * 2 < failures.len(), "{lacking:?}");

@@ -25,6 +25,7 @@ fn the_guide_has_the_real_output() {
     assert!(code == 0 && output == shown, "{output}");
 }
 
+#[slow]
 #[test]
 fn the_json_has_the_moments_and_what_each_protection_saves() {
     let folder = folder_with("kiosk.yaml", &kiosk("podlab/web", "", 10));

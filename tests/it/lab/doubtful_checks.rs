@@ -53,6 +53,7 @@ fn with_checks(checks: &[&str]) -> String {
     with_spec(&spec)
 }
 
+#[slow]
 #[test]
 fn a_check_that_proves_nothing_passes_with_one_warning() {
     let checks = [

@@ -120,6 +120,14 @@ fn the_guide_answers_its_questions_with_real_output() {
 }
 
 #[test]
+fn a_shipped_experiment_runs_by_name() {
+    let folder = tempfile::tempdir().unwrap();
+    let (code, output) = podlab(folder.path(), "run quota-needs-limits");
+    assert!(code == 0 && output.contains("must specify limits.memory"), "{output}");
+}
+
+#[slow]
+#[test]
 fn the_shipped_experiments_run_by_name_and_meet_their_expectations() {
     let folder = tempfile::tempdir().unwrap();
     let listed = podlab(folder.path(), "list experiments").1;

@@ -82,6 +82,7 @@ fn every_main_subject_can_be_tried_with_an_application_that_has_no_quota_or_pvc(
     assert_eq!(fs::read_to_string(folder.path().join("app.yaml")).unwrap(), application());
 }
 
+#[slow]
 #[test]
 fn a_cpu_quota_leaves_another_way_to_a_pending_pod() {
     let quota =

@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::command::folder_with;
 use super::experiments::{deployment, experiment_with, failures, run, service};
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 const OTHERS: &str = "\
 apiVersion: v1
@@ -151,6 +151,7 @@ fn a_goal_is_a_check_too() {
     assert!(code == 1 && output.contains("ready: 2"), "{output}");
 }
 
+#[slow]
 #[test]
 fn a_file_is_read_however_it_was_saved_or_the_cause_is_named() {
     let text = with_checks(&["deployment/web: {ready: 1}"]);

@@ -6,7 +6,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::experiments::{deployment, service};
-use crate::harness::podlab;
+use crate::harness::{podlab, slow};
 
 /// A Deployment that requests more CPU than any node has, and its Service.
 fn too_large() -> String {
@@ -31,6 +31,7 @@ fn problems(folder: &Path, path: &str) -> Vec<Value> {
     last["problems"].as_array().unwrap().clone()
 }
 
+#[slow]
 #[test]
 fn a_file_a_folder_a_kustomization_and_a_chart_get_the_same_diagnosis() {
     let manifests = too_large();
@@ -84,6 +85,7 @@ fn a_refused_manifest_exits_with_2() {
     }
 }
 
+#[slow]
 #[test]
 fn the_values_of_secrets_are_not_printed() {
     let secret = "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: correct-horse}}";
@@ -99,6 +101,7 @@ fn the_values_of_secrets_are_not_printed() {
     }
 }
 
+#[slow]
 #[test]
 fn variants_without_a_timeline_compare_the_final_states() {
     let spec = "variants: [{name: large, cluster: {nodes: [{name: node, count: 1, allocatable: {cpu: '96'}}]}}]";
@@ -111,6 +114,7 @@ fn variants_without_a_timeline_compare_the_final_states() {
     assert_eq!(is_healthy, [false, true], "{last}");
 }
 
+#[slow]
 #[test]
 fn a_variant_that_the_api_server_refuses_fails_a_strict_run() {
     let spec = "duration: 6s

@@ -208,6 +208,7 @@ fn the_names_and_files_of_other_tools_get_a_pointer() {
     tells(chaos, 2, &["Chaos Mesh", "break: slow"]);
 }
 
+#[slow]
 #[test]
 fn a_variant_patches_the_data_of_a_secret_that_was_written_with_string_data() {
     let spec = r#"duration: 6s

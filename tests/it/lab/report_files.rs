@@ -88,6 +88,7 @@ fn similar_entries_get_different_names_in_junit() {
     assert!(cases.len() == 2 && cases[0] != cases[1], "{report}");
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn a_report_that_cannot_be_written_leaves_the_earlier_one_intact() {

@@ -190,6 +190,7 @@ fn a_fault_at_the_very_start_is_recorded_on_the_clock_of_the_events() {
     );
 }
 
+#[slow]
 #[test]
 fn the_report_fits_its_columns_in_ascii_also_with_many_pods_and_long_names() {
     let text = experiment("duration: 30s\n  timeline: [{at: 1s, break: rollout}]")

@@ -68,6 +68,7 @@ fn not_ready_takes_only_the_selected_pod_out_of_the_service_until_it_is_repaired
     assert_eq!(output(&mut run, &["wait 5s", endpoints]).split(' ').count(), 2);
 }
 
+#[slow]
 #[test]
 fn not_ready_works_with_any_probe_in_any_image_and_says_why() {
     for (image, probe) in [
@@ -106,6 +107,7 @@ fn not_ready_needs_a_probe() {
     assert_eq!(refused.unwrap_err(), PlanError::Lacks(Need::ReadinessProbe));
 }
 
+#[slow]
 #[test]
 fn api_server_down_and_etcd_slow_hit_only_the_selected_master() {
     let stopped = |cluster: &Cluster| {

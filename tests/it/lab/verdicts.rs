@@ -24,6 +24,7 @@ fn in_one_line(text: &str, options: &str) -> String {
     Vec::from_iter(run(text, options).1.split_whitespace()).join(" ")
 }
 
+#[slow]
 #[test]
 fn a_service_that_refuses_connections_has_not_recovered_although_no_request_reaches_it() {
     let spec = "timeline: [{at: 5s, break: broken-release, target: kv, expect: {recovered: true}}]";
@@ -80,6 +81,7 @@ fn a_pod_on_a_partitioned_node_is_not_available() {
     assert!((80..100).contains(&entry["secondsWithoutPod"].as_u64().unwrap()), "{entry}");
 }
 
+#[slow]
 #[test]
 fn a_failure_without_an_effect_warns_and_meets_no_expectation() {
     let size = "storageClassName: own, accessModes: [ReadWriteOnce]";
@@ -167,6 +169,7 @@ fn a_pvc_does_not_prove_that_a_server_behind_a_shell_has_kept_its_data() {
     assert_eq!(first_entry(&experiment_with(spec, &[kv, claim.to_owned()])).0, 1);
 }
 
+#[slow]
 #[test]
 fn a_quota_after_its_pods_counts_them_and_gets_a_warning() {
     let quota =

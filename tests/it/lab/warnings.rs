@@ -18,6 +18,7 @@ fn exit_codes(command: &str) -> [i32; 2] {
     })
 }
 
+#[slow]
 #[test]
 fn a_bad_image_that_fails_no_request_passes_unless_the_run_is_strict() {
     assert_eq!(exit_codes("kubectl set image deployment/web *=nginx:nope"), [0, 1]);

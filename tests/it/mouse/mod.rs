@@ -22,6 +22,7 @@ fn play(lesson: usize) {
     }
 }
 
+#[slow]
 #[test]
 fn hello_pod_is_solved_and_leads_to_the_next_lesson() {
     play(0);

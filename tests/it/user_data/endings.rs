@@ -89,6 +89,7 @@ fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
 
 /// The editor ends so soon after the signal that podlab often has the terminal back before the
 /// thread that listens for signals has woken.
+#[slow]
 #[test]
 fn ctrl_c_that_ends_an_editor_does_not_end_podlab_but_the_next_one_does() {
     let folder = folder_with(LESSON);

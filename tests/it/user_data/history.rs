@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::Value;
 
 use super::read;
-use crate::harness::Terminal;
+use crate::harness::{Terminal, slow};
 
 const VERSION_1: &str = include_str!("../released/dd9b91ed/progress.json");
 const VERSION_2: &str = include_str!("progress-2.json");
@@ -14,6 +14,7 @@ fn parsed(text: &str) -> Value {
     serde_json::from_str(text).unwrap()
 }
 
+#[slow]
 #[test]
 fn version_1_is_migrated_whole_and_the_file_of_another_device_is_merged_in() {
     let data = tempfile::tempdir().unwrap();

@@ -66,6 +66,7 @@ fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
     assert_eq!(saved(&mut app), format!("{MANIFEST}status:\n  phase: x\n"));
 }
 
+#[slow]
 #[test]
 #[cfg(unix)]
 fn a_terminal_without_bracketed_paste_makes_no_staircase() {

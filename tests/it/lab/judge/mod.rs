@@ -26,6 +26,7 @@ use case::{Case, Extra};
 use testimony::{Period, SLACK, Testimony};
 use twins::Twin;
 
+#[slow]
 #[test]
 #[expect(clippy::print_stdout, reason = "a long run shows each finding at once")]
 fn the_report_of_an_experiment_agrees_with_what_kubectl_and_the_clients_see() {
