@@ -13,6 +13,24 @@ impl KeyEvent {
     }
 }
 
+/// The ASCII sign of the key for which a Chinese input method sends this one.
+#[must_use]
+pub fn half_width(sign: char) -> char {
+    match sign {
+        '\u{3000}' => ' ',
+        '、' => '/',
+        '。' => '.',
+        '《' => '<',
+        '》' => '>',
+        '【' | '「' => '[',
+        '】' | '」' => ']',
+        '！'..='～' => {
+            char::from_u32(u32::from(sign) - u32::from('！') + u32::from('!')).unwrap_or(sign)
+        }
+        _ => sign,
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyCode {
     Char(char),

@@ -86,9 +86,7 @@ pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
         }
         _ if !front.is_dashboard_tab() => return false,
         _ if let Some(action) = keys::action(front, key) => ui.dispatch(&action),
-        KeyCode::Char(letter)
-            if !key.modifiers.ctrl && !key.modifiers.alt && !matches!(letter, '?' | '？') =>
-        {
+        KeyCode::Char(letter) if !key.modifiers.ctrl && !key.modifiers.alt && letter != '?' => {
             type_into_shell(ui, key);
         }
         _ => return false,

@@ -230,6 +230,13 @@ impl App {
 
     fn key(&mut self, key: &KeyEvent) {
         let front = self.ui.stack.front().name();
+        let key = &match key.code {
+            KeyCode::Char(sign) if !front.takes_text() => {
+                KeyEvent::new(KeyCode::Char(podlab_app::key::half_width(sign)), key.modifiers)
+            }
+            _ => *key,
+        };
+
         let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
         let had_message = self.ui.notifier.shown().is_some();
         self.ui.notifier.on_key(is_typing);

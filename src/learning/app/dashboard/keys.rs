@@ -9,7 +9,7 @@ use super::scene::Scene;
 use crate::action::Action;
 use crate::context::Context;
 use crate::guidance::keys::{Group, Key};
-use crate::key::{KeyCode, KeyEvent};
+use crate::key::{KeyCode, KeyEvent, half_width};
 use crate::lab::draft;
 use crate::screen_name::ScreenName;
 use crate::target::Target;
@@ -56,20 +56,13 @@ pub fn of_sign(screen: ScreenName, sign: char) -> Option<Action> {
 /// A Chinese input method sends full-width signs, and a French keyboard needs shift for its digits.
 fn as_on_english_keyboard(sign: char) -> char {
     match sign {
-        '\u{3000}' => ' ',
-        '、' => '/',
-        '《' => '<',
-        '》' => '>',
-        '！'..='～' => {
-            char::from_u32(u32::from(sign) - u32::from('！') + u32::from('!')).unwrap_or(sign)
-        }
         '&' => '1',
         'é' => '2',
         '"' => '3',
         '\'' => '4',
         'ç' => '9',
         'à' => '0',
-        _ => sign,
+        _ => half_width(sign),
     }
 }
 

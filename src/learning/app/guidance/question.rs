@@ -10,6 +10,7 @@ use podlab_scenario::{Lesson, LessonAction};
 use super::story_code::commands_in_block;
 use super::story_commands;
 use crate::context::Context;
+use crate::key::half_width;
 use crate::symbols::Meaning;
 
 pub fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Option<Asked<'l>> {
@@ -61,11 +62,7 @@ pub(super) fn place(text: &[Node]) -> Option<usize> {
 /// The number that the learner has typed. A Chinese input method sends full-width digits.
 #[must_use]
 pub fn number_in(line: &str) -> Option<usize> {
-    let narrow = |sign: char| match sign {
-        '０'..='９' => char::from(b'0' + (u32::from(sign) - u32::from('０')) as u8),
-        _ => sign,
-    };
-    String::from_iter(line.chars().map(narrow)).parse().ok()
+    String::from_iter(line.chars().map(half_width)).parse().ok()
 }
 
 /// The action that chooses the option at this place of the open question.

@@ -126,3 +126,32 @@ fn from_home_a_pod_is_pending_after_two_keys() {
     user.resize(crate::tests::LARGE);
     insta::assert_snapshot!("pending-120x36", user.screen());
 }
+
+#[test]
+fn full_width_signs_are_keys_except_in_text() {
+    let mut user = open(&LAB, SMALL);
+    user.press("'１'");
+    assert_eq!(user.step_count(), 1);
+
+    user.press("'？'");
+    assert_eq!(user.front(), ScreenName::Help);
+    let screen = user.press("esc '、１，２'");
+    assert!(user.front() == ScreenName::Failures && screen.contains("１，２"), "{screen}");
+
+    user.press("esc enter l '／'");
+    assert_eq!(user.front(), ScreenName::Filter);
+    let screen = user.press("esc esc esc 'echo （３）？' enter wait:1s");
+    assert!(screen.matches("（３）？").count() == 2, "{screen}");
+}
+
+#[test]
+fn full_width_signs_are_keys_in_a_lesson_and_at_home() {
+    let mut learner = Learner::in_lesson_like("sandbox", SMALL);
+    learner.press("'？：'");
+    assert_eq!(learner.front(), ScreenName::Command);
+
+    let app = crate::tests::app(podlab_scenario::Language::English, crate::tests::plain());
+    let mut user = Learner::with(app, SMALL);
+    user.press("'１'");
+    assert_eq!(user.front(), ScreenName::Dashboard);
+}
