@@ -52,7 +52,10 @@ struct Shade {
 const INK: Shade = Shade { rgb: Color::Rgb(215, 218, 224), indexed: 253, sixteen: Color::Reset };
 const WHITE: Shade = Shade { rgb: Color::Rgb(255, 255, 255), indexed: 231, sixteen: Color::Reset };
 const GREY: Shade =
-    Shade { rgb: Color::Rgb(154, 162, 182), indexed: 248, sixteen: Color::DarkGray };
+    Shade { rgb: Color::Rgb(162, 170, 190), indexed: 248, sixteen: Color::DarkGray };
+/// What is disabled or gone.
+const DIMMED: Shade =
+    Shade { rgb: Color::Rgb(130, 138, 159), indexed: 245, sixteen: Color::DarkGray };
 const BLUE: Shade = Shade { rgb: Color::Rgb(108, 182, 255), indexed: 75, sixteen: Color::Blue };
 const GREEN: Shade = Shade { rgb: Color::Rgb(111, 212, 154), indexed: 114, sixteen: Color::Green };
 /// The yellow of the sixteen colours cannot be read on white.
@@ -62,6 +65,8 @@ const RED: Shade = Shade { rgb: Color::Rgb(255, 122, 133), indexed: 210, sixteen
 const VIOLET: Shade =
     Shade { rgb: Color::Rgb(195, 166, 255), indexed: 183, sixteen: Color::Magenta };
 const NIGHT: Shade = Shade { rgb: Color::Rgb(35, 40, 56), indexed: 235, sixteen: Color::Black };
+/// Behind a selected row.
+const SLATE: Shade = Shade { rgb: Color::Rgb(52, 58, 80), indexed: 237, sixteen: Color::DarkGray };
 const LINE: Shade = Shade { rgb: Color::Rgb(68, 76, 96), indexed: 239, sixteen: Color::DarkGray };
 
 impl Theme {
@@ -101,9 +106,11 @@ impl Theme {
             Meaning::Busy => self.foreground(YELLOW),
             Meaning::Warning => self.foreground(ORANGE),
             Meaning::Bad => self.foreground(RED).add_modifier(Modifier::BOLD),
-            // With sixteen colours, dimmed grey is unreadable.
-            Meaning::Gone if self.colours == Colours::Sixteen => self.foreground(GREY),
-            Meaning::Gone => self.foreground(GREY).add_modifier(Modifier::DIM),
+            Meaning::Gone if self.colours == Colours::None => {
+                Style::new().add_modifier(Modifier::DIM)
+            }
+            // Terminals dim a colour by different amounts, and some make it unreadable.
+            Meaning::Gone => self.foreground(DIMMED),
             Meaning::Key => self.foreground(VIOLET).add_modifier(Modifier::BOLD),
             Meaning::Selected => self.selected(),
             Meaning::Frame => self.foreground(LINE),
@@ -224,9 +231,9 @@ impl Theme {
     }
 
     fn selected(&self) -> Style {
-        match (self.colour(INK), self.colour(LINE), self.colours) {
-            (Some(ink), Some(line), Colours::True | Colours::Indexed) => {
-                Style::new().fg(ink).bg(line).add_modifier(Modifier::BOLD)
+        match (self.colour(INK), self.colour(SLATE), self.colours) {
+            (Some(ink), Some(slate), Colours::True | Colours::Indexed) => {
+                Style::new().fg(ink).bg(slate).add_modifier(Modifier::BOLD)
             }
             _ => Style::new().add_modifier(Modifier::REVERSED),
         }

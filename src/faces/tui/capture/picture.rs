@@ -197,7 +197,7 @@ pub(super) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-fn colour(colour: Color) -> Option<String> {
+pub(crate) fn colour(colour: Color) -> Option<String> {
     let index = match colour {
         Color::Reset => return None,
         Color::Rgb(red, green, blue) => return Some(format!("#{red:02x}{green:02x}{blue:02x}")),

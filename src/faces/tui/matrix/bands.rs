@@ -65,7 +65,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, block: Block, forms: &[Vec<Form>], trunk: 
         Block::Nothing => {
             let is_limited = picture.lanes.iter().any(|lane| lane.state == NodeState::Forbidden);
             let text = if is_limited { "picture-none-listed" } else { "picture-empty" };
-            let (words, lanes) = (Ink::Faint.say(pen.look.word(text)), pen.plan.across(pen.y));
+            let (words, lanes) = (Ink::Muted.say(pen.look.word(text)), pen.plan.across(pen.y));
             let whole = lanes.union(pen.label(pen.y));
             pen.write_centred(if words.width() <= lanes.width { lanes } else { whole }, words);
             pen.y += 1;

@@ -211,7 +211,7 @@ fn draw_reach(pen: &mut Pen<'_>, claim: &Claim, top: u16, next: &mut [u16]) {
     for (index, lane) in pen.picture.lanes.iter().enumerate() {
         if next[index] == top && lane.zone.as_ref().is_some_and(|other| other != zone) {
             let lines = ["picture-disk-reach", "picture-other-zone"]
-                .map(|it| Ink::Faint.say(look.word(it)));
+                .map(|it| Ink::Muted.say(look.word(it)));
             next[index] = write_lines(pen, index, top, lines.into());
         }
     }

@@ -68,8 +68,8 @@ impl Tint {
             Self::Busy => (0x44371f, 237),
             Self::Bad | Self::DeadHeader => (0x4d232b, 52),
             Self::Link => (0x1b324e, 237),
-            Self::Disk => (0x3a3a40, 239),
-            Self::Yours => (0x3d3163, 54),
+            Self::Disk => (0x36363c, 236),
+            Self::Yours => (0x3d3163, 53),
             Self::Share => (0x2d5a8c, 24),
             Self::Narration => (0x2e2548, 237),
         };
@@ -78,7 +78,7 @@ impl Tint {
 }
 
 pub(crate) fn selection(theme: Theme) -> Style {
-    match colour(theme, 0x55428f, 60, None) {
+    match colour(theme, 0x3e2a76, 54, None) {
         Some(violet) => Style::new().bg(violet),
         None => Style::new().add_modifier(Modifier::REVERSED),
     }
@@ -94,7 +94,7 @@ impl InkStyle for Ink {
         let (rgb, indexed, sixteen) = match self {
             Self::Plain => (0xd7dae0, 253, None),
             Self::Strong => (0xffffff, 231, None),
-            Self::Muted => (0x9aa2b6, 248, None),
+            Self::Muted => (0xa2aabe, 248, None),
             Self::Faint => (0x5f6780, 242, Some(Color::DarkGray)),
             Self::Good => (0x6fd49a, 114, Some(Color::Green)),
             // The yellow of sixteen colours cannot be read on white.

@@ -22,7 +22,7 @@ pub fn of(picture: &Picture, look: &Look<'_>) -> Phrase {
     // What was so before the learner came has no time.
     let at =
         news.at.filter(|at| *at > look.zero).map(|at| minutes_and_seconds(at.since(look.zero)));
-    let time = Ink::Faint.say(at.map_or_else(String::new, |at| format!("{at}  ")));
+    let time = Ink::Muted.say(at.map_or_else(String::new, |at| format!("{at}  ")));
 
     let (long, ink, long_more) = sentence(&news.what, picture, look, Names::Whole);
     let (short, _, more) = sentence(&news.what, picture, look, Names::Short);

@@ -116,7 +116,7 @@ impl LoadScreen {
                 });
             }
             if shown < loads.len() {
-                lead = lead.join(Ink::Faint.say(format!("{}/{} ", index + 1, loads.len())));
+                lead = lead.join(Ink::Muted.say(format!("{}/{} ", index + 1, loads.len())));
             }
 
             let ink = if index == chosen { Ink::Strong } else { Ink::Plain };

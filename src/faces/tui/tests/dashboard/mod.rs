@@ -1,6 +1,7 @@
 //! The dashboard, as a user drives it with keys and clicks.
 
 mod actions;
+mod contrast;
 mod history;
 mod judge;
 mod keys;
