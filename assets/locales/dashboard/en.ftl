@@ -51,7 +51,13 @@ dashboard-state-degraded = degraded
 dashboard-state-stopped = { $part } down
 dashboard-state-leads = leads
 dashboard-state-leads-parts = leads { $parts }
+dashboard-state-leases = { $count ->
+    [one] lease
+    *[other] leases
+}
 dashboard-state-full = full
+dashboard-calls = calls
+dashboard-calls-fail = calls fail
 dashboard-claim-fill = { $percent }% of { $size }
 dashboard-only-free = only { $amount } free
 dashboard-free = { $amount } free

@@ -20,6 +20,8 @@ use super::sheet::Wire;
 const CONTAINERS_MAX: usize = 4;
 /// The columns of `● …m2pqg`.
 const NARROW: u16 = 8;
+/// Those of ` 10/s`. A name leaves them free, so that its form does not change with the rate.
+pub(super) const RATE_COLUMNS: u16 = 5;
 
 /// What the first line of a card says at its right end, and the others need not repeat.
 #[derive(Clone, Copy, PartialEq)]
@@ -74,6 +76,11 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard, first: Rect, services: &[Se
     area
 }
 
+/// The name gets shorter before the fact does.
+pub(super) fn followed_by(name: &Phrase, fact: Phrase) -> Phrase {
+    fact.each(|fact| name.clone().each(|name| name.and(fact.clone())))
+}
+
 pub(super) fn tint(pen: &Pen<'_>, pod: &PodCard) -> Tint {
     let is_touched = pen.picture.echo.as_ref().is_some_and(|echo| echo.touches(&pod.id));
     if is_touched && pod.mark.is_well() { Tint::Yours } else { Tint::of(pod.mark) }
@@ -118,8 +125,19 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
         look.symbols.ellipsis(),
     );
 
+    let change = look.changes.iter().find(|change| change.pod == *pod.id);
+    let change = change.map(|it| Ink::Yours.say(&it.word).or(Ink::Yours.say(it.sign)));
+    let echo = echo::note(pen.picture, look, &pod.id);
+    let note = if pod.mark.is_well() { echo.or(change) } else { change.or(echo) };
+
+    let reserved = match &note {
+        Some(note) => note.width() + 1,
+        None if pod.traffic.answered > 0 => RATE_COLUMNS,
+        None => 0,
+    };
+    let head = pen.pod_name(pod, Ink::Strong).whole(width.saturating_sub(reserved));
+    let mut head = head.unwrap_or_else(|| named(&look.short_name(pod)).or(named(&least)));
     // The whole name is what has to be typed, but a card of one line needs its room for the rate.
-    let mut head = named(&look.short_name(pod)).or(named(&least));
     if pen.plan.density.has_details() {
         head = named(&pod.id.name).or(head);
     }
@@ -127,10 +145,6 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
     let spare = u16::from(look.symbols.has_tints && width < NARROW);
     let head = head.fit(width + spare, look.symbols);
 
-    let change = look.changes.iter().find(|change| change.pod == *pod.id);
-    let change = change.map(|it| Ink::Yours.say(&it.word).or(Ink::Yours.say(it.sign)));
-    let echo = echo::note(pen.picture, look, &pod.id);
-    let note = if pod.mark.is_well() { echo.or(change) } else { change.or(echo) };
     let (note, corner) = match note {
         Some(note) => (note, Corner::Other),
         None if pod.traffic.answered > 0 => {

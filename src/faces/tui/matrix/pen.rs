@@ -2,11 +2,13 @@
 
 use ratatui::layout::Rect;
 
+use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::spot::Spot;
 use podlab_app::topology_item::TopologyItem;
 use podlab_model::Kind;
+use podlab_picture::pod::PodCard;
 use podlab_picture::{Id, Picture};
 
 use super::palette::Tint;
@@ -30,6 +32,25 @@ impl<'a> Pen<'a> {
     pub(super) fn new(picture: &'a Picture, look: &'a Look<'a>, plan: Plan) -> Self {
         let has_wires = picture.services().next().is_some();
         Self { picture, look, plan, sheet: Sheet::default(), y: 0, indent: 0, has_wires }
+    }
+
+    /// A Pod's mark and name: the whole name, then `web…v6vhx`, and then `…v6vhx`.
+    pub(super) fn pod_name(&self, pod: &PodCard, ink: Ink) -> Phrase {
+        let named = |name: &str| self.look.mark(pod.mark).and(ink.say(name));
+        let mut wordings = named(&pod.id.name);
+        if pod.suffix.is_none() {
+            return wordings;
+        }
+
+        let short = self.look.short_name(pod);
+        let owner = self.picture.workloads().find(|workload| {
+            pod.id.name.starts_with(&*workload.id.name)
+                && workload.pods.iter().any(|own| own.id == pod.id)
+        });
+        if let Some(owner) = owner.filter(|owner| owner.id != pod.id) {
+            wordings = wordings.or(named(&format!("{}{short}", owner.id.name)));
+        }
+        wordings.or(named(&short))
     }
 
     pub(super) fn gap(&mut self) {

@@ -20,12 +20,12 @@ pub(super) fn are_drawn(pen: &Pen<'_>, group: &Group) -> bool {
 
 pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard) {
     let (look, y) = (pen.look, pen.y);
-    let name = look.mark(pod.mark).and(Ink::Strong.say(look.short_name(pod)));
-    let status = look.pod_status(pod, Ink::of(pod.mark)).each(|it| name.clone().and(it));
+    let name = pen.pod_name(pod, Ink::Strong);
+    let status = card::followed_by(&name, look.pod_status(pod, Ink::of(pod.mark)));
     // Without a Service, the address is the only way to a Pod.
     let address = pod.ip.as_ref().filter(|_| pod.mark == Mark::Ready && card::lacks_service(pen));
     let status = match address {
-        Some(address) => name.clone().and(Ink::Muted.say(address)).or(status),
+        Some(address) => card::followed_by(&name, Ink::Muted.say(address)).or(status),
         None => status,
     };
     let area = pen.card(pen.label(y), card::tint(pen, pod), vec![status.or(name)]);

@@ -12,6 +12,7 @@ use podlab_picture::Mark;
 use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
 use podlab_picture::lane::{Lane, LaneUnit, NodeState, Power};
 
+use super::below_name;
 use crate::matrix::palette::Tint;
 use crate::matrix::pen::Pen;
 
@@ -24,7 +25,6 @@ const MASTER_PITCH_MAX: u16 = 34;
 
 /// Returns the row with the names of the nodes.
 pub(super) fn draw(pen: &mut Pen<'_>, scene: &Scene<'_>, is_roomy: bool) -> u16 {
-    pen.y += u16::from(is_roomy);
     if let Some(plane) = &pen.picture.control_plane {
         draw_masters(pen, scene, plane, is_roomy);
     }
@@ -37,7 +37,7 @@ pub(super) fn draw(pen: &mut Pen<'_>, scene: &Scene<'_>, is_roomy: bool) -> u16 
     if is_roomy {
         pen.write(pen.label(header + 1), Ink::Muted.say(look.word("picture-cpu-requested")));
     } else {
-        pen.write_right(pen.label(header), Ink::Faint.say("cpu"));
+        pen.write_right(pen.label(header), Ink::Muted.say("cpu"));
     }
     for (index, lane) in pen.picture.lanes.iter().enumerate() {
         draw_node(pen, scene, index, lane, is_roomy);
@@ -78,10 +78,8 @@ fn draw_masters(pen: &mut Pen<'_>, scene: &Scene<'_>, plane: &ControlPlane, is_r
         let note = note_of_master(look, scene, plane, machine);
 
         let used = if is_roomy {
-            pen.write(
-                Rect { y: y + 1, ..area },
-                note.unwrap_or_else(|| Ink::Faint.say(look.word("picture-duty-standby"))),
-            );
+            let standby = || Ink::Muted.say(look.word("picture-duty-standby"));
+            pen.write(Rect { y: y + 1, ..area }, below_name(note.unwrap_or_else(standby)));
             pen.write(area, name)
         } else {
             let noted = note.map(|note| note.each(|wording| name.clone().and(wording)));
@@ -128,11 +126,15 @@ fn note_of_master(
     let led = parts.filter(|(_, duty)| matches!(duty, Duty::Leader | Duty::HoldsLease));
     // Without the components' names, several leaders would look like a split brain.
     let leads_etcd = led.clone().any(|(_, duty)| duty == Duty::Leader);
-    let short = leads_etcd.then(|| Ink::Muted.say(look.word("dashboard-state-leads")));
     let led = Vec::from_iter(led.map(|(part, _)| part_name(look, part)));
+    let short = if leads_etcd {
+        look.word("dashboard-state-leads")
+    } else {
+        look.counted("dashboard-state-leases", led.len() as u64)
+    };
     let long =
         Ink::Muted.say(look.with("dashboard-state-leads-parts", &[("parts", &led.join(", "))]));
-    (!led.is_empty()).then(|| long.or(short.unwrap_or_else(|| Ink::Muted.say(""))))
+    (!led.is_empty()).then(|| long.or(Ink::Muted.say(short)))
 }
 
 fn power(look: &Look<'_>, power: Power) -> Option<Phrase> {
@@ -164,7 +166,7 @@ fn draw_node(pen: &mut Pen<'_>, scene: &Scene<'_>, index: usize, lane: &Lane, is
         Ink::Muted.say(format!("{}/{}", tenths(lane.cpu.requested), tenths(lane.cpu.allocatable)));
 
     if is_roomy {
-        let zone = lane.zone.as_ref().map(|zone| Ink::Faint.say(lanes::zone_name(look, zone)));
+        let zone = lane.zone.as_ref().map(|zone| Ink::Muted.say(lanes::zone_name(look, zone)));
         pen.write(cell, name.clone().and(power.or(zone).unwrap_or_default()).or(name));
         let columns = cell.width.saturating_sub(requested.width() + 1);
         let meter = look.meter(lane.cpu.requested, lane.cpu.allocatable, columns, Ink::Link);

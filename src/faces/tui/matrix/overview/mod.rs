@@ -59,14 +59,14 @@ impl Overview {
         let header = machines::draw(&mut pen, scene, is_roomy);
         let head = pen.y;
 
-        let quotas = storage::quotas(picture);
-        let foot = quotas.len() as u16;
+        let quotas = storage::Quotas::of(picture);
+        let foot = quotas.rows();
         let spacing =
             Spacing::of(picture, is_roomy, pen.plan, size.height.saturating_sub(head + foot));
         workloads::draw(&mut pen, scene, &spacing);
 
         if pen.y + foot < size.height {
-            pen.y = if quotas.is_empty() {
+            pen.y = if foot == 0 {
                 size.height
             } else {
                 pen.y.max(size.height - foot - u16::from(is_roomy))
@@ -75,10 +75,7 @@ impl Overview {
         if look.symbols.has_tints {
             super::lanes::draw_grounds(&mut pen, header);
         }
-        let namespaces = picture.bands.iter().filter(|band| !band.is_system).count();
-        for quota in quotas {
-            storage::draw_quota(&mut pen, quota, namespaces > 1);
-        }
+        quotas.draw(&mut pen);
 
         let step =
             if look.motion == Motion::Full { picture.now.as_micros() / STEP_MICROS } else { 0 };
@@ -158,11 +155,17 @@ impl Overview {
 /// Colour alone does not show the selection, so it also gets a pointer.
 fn point_at(theme: Theme, chosen: Rect, pane: Rect, buffer: &mut Buffer) {
     buffer.set_style(chosen, palette::selection(theme));
-    let before = (chosen.x > pane.x).then(|| &mut buffer[(chosen.x - 1, chosen.y)]);
-    if let Some(cell) = before.filter(|cell| cell.symbol() == " ") {
-        cell.set_symbol(theme.pointer(true))
-            .set_style(theme.style(podlab_app::symbols::Meaning::Key));
+    if chosen.x == pane.x || buffer[(chosen.x - 1, chosen.y)].symbol() != " " {
+        return;
     }
+
+    let margin = Rect { x: chosen.x - 1, width: 1, ..chosen };
+    if theme.has_tints() {
+        buffer.set_style(margin, palette::selection(theme));
+    }
+    buffer[margin.as_position()]
+        .set_symbol(theme.pointer(true))
+        .set_style(theme.style(podlab_app::symbols::Meaning::Key));
 }
 
 /// The columns depend on the names of the user's workloads, and not on their health.
@@ -187,11 +190,26 @@ fn plan(picture: &Picture, size: Size) -> Plan {
     }
 }
 
-/// Writes `deploy web` and a figure into the column of labels, and makes it stand for the object.
-fn draw_label(pen: &mut Pen<'_>, id: &Id, kind_ink: Ink, figure: Phrase) {
+fn draw_namespace(pen: &mut Pen<'_>, name: &str) {
+    let heading = Ink::Muted.say("namespace").and(Ink::Plain.say(name));
+    pen.write(Rect { width: pen.plan.width, ..pen.label(pen.y) }, heading);
+    pen.y += 1;
+}
+
+/// Writes a label and a figure into the column of labels, and makes it stand for the object.
+fn draw_label(pen: &mut Pen<'_>, id: &Id, label: Phrase, figure: Phrase) {
+    marks::draw_label(pen, label, figure, None);
+    pen.place(pen.label(pen.y), id);
+}
+
+/// `deploy web`, with the names of all kinds in one column if there is room.
+fn label(id: &Id, kind_ink: Ink) -> Phrase {
     let (kind, name) = (short_kind(id.kind), Ink::Strong.say(&*id.name));
     let aligned = kind_ink.say(format!("{kind:KIND_COLUMNS$}")).join(name.clone());
-    let area = pen.label(pen.y);
-    marks::draw_label(pen, aligned.or(kind_ink.say(kind).and(name.clone())).or(name), figure, None);
-    pen.place(area, id);
+    aligned.or(kind_ink.say(kind).and(name.clone())).or(name)
+}
+
+/// The second row of a card starts below its name, unless it needs the columns of the mark too.
+fn below_name(words: Phrase) -> Phrase {
+    words.each(|wording| Ink::Plain.say("  ").join(wording.clone()).or(wording))
 }

@@ -16,7 +16,7 @@ pub(super) const PENDING_ROWS_MAX: usize = 2;
 pub(super) const CLAIM_ROWS_MAX: usize = 2;
 /// The name of a Pod needs this pitch.
 const NAME_PITCH_MIN: u16 = 11;
-/// The masters and the nodes, each with a second row and a gap, and a margin above them.
+/// The masters and the nodes, each with a second row and a gap, and a quota.
 const ROOMY_HEAD_ROWS: u16 = 7;
 
 pub(super) struct Spacing<'p> {
@@ -104,6 +104,10 @@ impl PodForm {
         };
         needed.max(1 + u16::from(is_roomy))
     }
+
+    fn extra_rows(self, workload: &Workload, is_roomy: bool) -> u16 {
+        self.rows(workload, is_roomy) - Self::Mark.rows(workload, is_roomy)
+    }
 }
 
 impl Block<'_> {
@@ -116,6 +120,25 @@ impl Block<'_> {
         let workloads =
             self.group.workloads.iter().map(|it| 1 + usize::from(is_roomy) + claim_rows(it));
         (services + workloads.sum::<usize>()) as u16
+    }
+
+    /// The rows besides its base rows.
+    fn grown_rows(&self, is_roomy: bool) -> u16 {
+        let workloads = self.group.workloads.iter().zip(&self.forms);
+        workloads
+            .map(|(workload, form)| form.extra_rows(workload, is_roomy) + trouble_rows(workload))
+            .sum()
+    }
+
+    /// Turns lines into cards while there are `spare` rows, which it takes.
+    fn make_cards(&mut self, spare: &mut u16) {
+        for (workload, form) in self.group.workloads.iter().zip(&mut self.forms) {
+            let needed = PodForm::Tall.rows(workload, true) - PodForm::Line.rows(workload, true);
+            if *form == PodForm::Line && needed <= *spare {
+                *form = PodForm::Tall;
+                *spare -= needed;
+            }
+        }
     }
 
     fn can_collapse(&self) -> bool {
@@ -146,20 +169,19 @@ impl<'p> Spacing<'p> {
         }
 
         let mut spare = height.saturating_sub(needed);
-        let mut grown = Vec::new();
+        // Every Pod gets its name before several on one node get their second rows.
         for block in &mut blocks {
-            let before = spare;
-            block.forms = block
-                .group
-                .workloads
-                .iter()
-                .map(|it| choose_form(it, is_roomy, plan, &mut spare))
+            let workloads = block.group.workloads.iter();
+            block.forms = workloads
+                .map(|workload| least_form(workload, is_roomy, plan, &mut spare))
                 .collect();
-            grown
-                .push(before - spare + block.group.workloads.iter().map(trouble_rows).sum::<u16>());
         }
-        for ((block, reserved), grown) in blocks.iter_mut().zip(reserved).zip(grown) {
-            block.gap = reserved.saturating_sub(grown).min(spare);
+        for block in blocks.iter_mut().filter(|_| is_roomy) {
+            block.make_cards(&mut spare);
+        }
+
+        for (block, reserved) in blocks.iter_mut().zip(reserved) {
+            block.gap = reserved.saturating_sub(block.grown_rows(is_roomy)).min(spare);
             spare -= block.gap;
         }
         Self { blocks, is_roomy }
@@ -181,20 +203,14 @@ fn reserved_gaps(count: usize, mut spare: u16) -> Vec<u16> {
     gaps
 }
 
-/// The most detailed form for which there are `spare` rows, which it takes.
-fn choose_form(workload: &Workload, is_roomy: bool, plan: Plan, spare: &mut u16) -> PodForm {
+/// A line for each Pod if there are `spare` rows for that, which it takes, and otherwise marks.
+fn least_form(workload: &Workload, is_roomy: bool, plan: Plan, spare: &mut u16) -> PodForm {
     let has_names =
         workload.has_all_cards() && stack(workload) <= STACK_MAX && plan.pitch >= NAME_PITCH_MIN;
-    let extra =
-        |form: PodForm| form.rows(workload, is_roomy) - PodForm::Mark.rows(workload, is_roomy);
-    // Two rows for each of several Pods would use up the gaps for little gain.
-    let is_tall = is_roomy && stack(workload) <= 1;
-
-    let form = match has_names {
-        true if is_tall => PodForm::Tall,
-        true if extra(PodForm::Line) <= *spare => PodForm::Line,
-        _ => PodForm::Mark,
-    };
-    *spare -= extra(form);
-    form
+    let needed = PodForm::Line.extra_rows(workload, is_roomy);
+    if !has_names || needed > *spare {
+        return PodForm::Mark;
+    }
+    *spare -= needed;
+    PodForm::Line
 }

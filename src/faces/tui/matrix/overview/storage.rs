@@ -5,32 +5,59 @@ use ratatui::layout::Rect;
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::quota::{fullest, is_exhausted};
+use podlab_engine::Sort;
 use podlab_picture::Picture;
 use podlab_picture::claim::{Claim, DiskFault};
 use podlab_picture::quota::Quota;
 
-use super::draw_label;
+use super::{draw_label, draw_namespace, label};
 use crate::matrix::claims::disk_symbol;
 use crate::matrix::pen::Pen;
 
 /// They stay in sight, so there is room for only a few.
 const QUOTAS_MAX: usize = 2;
 
-/// With more than there is room for, those that are full come first.
-pub(super) fn quotas(picture: &Picture) -> Vec<&Quota> {
-    let all = Vec::from_iter(picture.bands.iter().flat_map(|band| &band.quotas));
-    if all.len() <= QUOTAS_MAX {
-        return all;
-    }
-    let (full, others): (Vec<_>, Vec<_>) =
-        all.into_iter().partition(|it| fullest(it).is_some_and(is_exhausted));
-    full.into_iter().chain(others).take(QUOTAS_MAX).collect()
+/// The quotas that stay in sight, below all namespaces.
+pub(super) struct Quotas<'p> {
+    shown: Vec<&'p Quota>,
+    /// With several namespaces, they would otherwise seem to belong to the last one.
+    has_headings: bool,
 }
 
-/// Quotas are drawn below all namespaces, so with several of those each names its own.
-pub(super) fn draw_quota(pen: &mut Pen<'_>, quota: &Quota, names_namespace: bool) {
+impl<'p> Quotas<'p> {
+    /// With more than there is room for, those that are full come first.
+    pub(super) fn of(picture: &'p Picture) -> Self {
+        let mut shown = Vec::from_iter(picture.bands.iter().flat_map(|band| &band.quotas));
+        if shown.len() > QUOTAS_MAX {
+            shown.stable_sort_by_key(|quota| !fullest(quota).is_some_and(is_exhausted));
+            shown.truncate(QUOTAS_MAX);
+        }
+        let namespaces = picture.bands.iter().filter(|band| !band.is_system).count();
+        Self { shown, has_headings: namespaces > 1 }
+    }
+
+    fn by_namespace(&self) -> impl Iterator<Item = &[&'p Quota]> {
+        self.shown.chunk_by(|one, other| one.id.namespace == other.id.namespace)
+    }
+
+    pub(super) fn rows(&self) -> u16 {
+        let headings = if self.has_headings { self.by_namespace().count() } else { 0 };
+        (headings + self.shown.len()) as u16
+    }
+
+    pub(super) fn draw(&self, pen: &mut Pen<'_>) {
+        for quotas in self.by_namespace() {
+            if self.has_headings {
+                draw_namespace(pen, &quotas[0].id.namespace);
+            }
+            quotas.iter().for_each(|quota| draw_quota(pen, quota));
+        }
+    }
+}
+
+fn draw_quota(pen: &mut Pen<'_>, quota: &Quota) {
     let (look, y) = (pen.look, pen.y);
-    draw_label(pen, &quota.id, Ink::Muted, Phrase::default());
+    draw_label(pen, &quota.id, label(&quota.id, Ink::Muted), Phrase::default());
     pen.y += 1;
     let Some(meter) = fullest(quota) else { return };
 
@@ -38,10 +65,6 @@ pub(super) fn draw_quota(pen: &mut Pen<'_>, quota: &Quota, names_namespace: bool
     let (ink, figure_ink) = if is_full { (Ink::Bad, Ink::Alarm) } else { (Ink::Link, Ink::Plain) };
     let amounts = figure_ink.say(format!("{}/{}", meter.used.text, meter.hard.text));
     let across = pen.plan.across(y);
-    let amounts = match names_namespace {
-        true => Ink::Muted.say(format!("{}:", quota.id.namespace)).and(amounts),
-        false => amounts,
-    };
     let figure = amounts
         .clone()
         .and(Ink::Muted.say(&meter.resource))
@@ -56,7 +79,7 @@ pub(super) fn draw_quota(pen: &mut Pen<'_>, quota: &Quota, names_namespace: bool
 
 pub(super) fn draw_claim(pen: &mut Pen<'_>, claim: &Claim) {
     let (look, y) = (pen.look, pen.y);
-    draw_label(pen, &claim.id, Ink::Link, Phrase::default());
+    draw_label(pen, &claim.id, label(&claim.id, Ink::Link), Phrase::default());
     pen.y += 1;
 
     let mounted = claim.mounts.iter().find_map(|mount| mount.lane);

@@ -7,6 +7,7 @@ use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::words::{memory, per_second};
+use podlab_app::picture::workload::with_calls;
 use podlab_engine::Sort;
 use podlab_picture::Mark;
 use podlab_picture::band::{Band, Group};
@@ -18,17 +19,17 @@ use podlab_picture::workload::{Progress, Workload};
 
 use super::machines::tenths;
 use super::spacing::{self, Block, CLAIM_ROWS_MAX, PENDING_ROWS_MAX, PodForm, Spacing};
-use super::{KIND_COLUMNS, draw_label, storage};
+use super::{KIND_COLUMNS, below_name, draw_label, draw_namespace, label, storage};
+use crate::matrix::card::{RATE_COLUMNS, followed_by};
 use crate::matrix::palette::Tint;
 use crate::matrix::pen::Pen;
+use crate::matrix::sheet::Wire;
 use crate::matrix::{marks, requests};
 
 pub(super) fn draw(pen: &mut Pen<'_>, scene: &Scene<'_>, spacing: &Spacing<'_>) {
     for band in &pen.picture.bands {
         if spacing::has_heading(pen.picture, band) {
-            let heading = Ink::Muted.say("namespace").and(Ink::Plain.say(&*band.id.name));
-            pen.write(Rect { width: pen.plan.width, ..pen.label(pen.y) }, heading);
-            pen.y += 1;
+            draw_namespace(pen, &band.id.name);
         }
         band.entrances.iter().for_each(|entrance| marks::draw_entrance(pen, entrance));
         for block in spacing.blocks.iter().filter(|block| block.band.id == band.id) {
@@ -56,9 +57,15 @@ fn draw_block(pen: &mut Pen<'_>, scene: &Scene<'_>, block: &Block<'_>, is_roomy:
     for (workload, form) in group.workloads.iter().zip(&block.forms) {
         match group.services.first().filter(|_| block.is_collapsed) {
             Some(service) => draw_shared_label(pen, service, workload),
-            None => draw_label(pen, &workload.id, Ink::Muted, figure(workload)),
+            None => draw_workload_label(pen, workload, is_roomy),
         }
-        draw_pods(pen, scene, workload, *form);
+        if is_roomy {
+            draw_calls(pen, workload);
+        }
+        let mut traffic = group.services.iter().map(|service| service.traffic);
+        let has_requests = traffic.any(|traffic| traffic.answered + traffic.lost > 0);
+        let reserved = if has_requests { RATE_COLUMNS } else { 0 };
+        draw_pods(pen, scene, workload, *form, reserved);
 
         pen.y += form.rows(workload, is_roomy);
         draw_pending(pen, workload);
@@ -74,14 +81,25 @@ fn draw_block(pen: &mut Pen<'_>, scene: &Scene<'_>, block: &Block<'_>, is_roomy:
 
 fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let (look, y) = (pen.look, pen.y);
-    draw_label(pen, &service.id, Ink::Link, marks::rate(look, service.traffic));
+    let mut calls = pen.picture.workloads().flat_map(|workload| &workload.calls);
+    let has_failed_call =
+        calls.any(|call| call.failed.as_ref().is_some_and(|failed| failed.service == service.id));
+    let only_calls_fail = has_failed_call && service.traffic.lost == 0;
+    let figure = if only_calls_fail {
+        Ink::Bad.say(look.word("dashboard-calls-fail")).or(look.mark(Mark::Broken))
+    } else {
+        marks::rate(look, service.traffic)
+    };
+    draw_label(pen, &service.id, label(&service.id, Ink::Link), figure);
     pen.y += 1;
 
     if let Some(gap) = service.gap {
         let used = pen.write(pen.plan.across(y), look.broken_by(gap));
         return pen.place(used, &service.id);
     }
-    let wire = requests::wire_to_pods(service, group);
+    let is_unreached = only_calls_fail && service.traffic.answered == 0;
+    let wire =
+        if is_unreached { Wire::Dashed(Ink::Bad) } else { requests::wire_to_pods(service, group) };
     for lane in (0..pen.picture.lanes.len())
         .filter(|lane| service.links.iter().any(|it| it.lane == Some(*lane)))
     {
@@ -95,6 +113,43 @@ fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     }
 }
 
+/// Without a second row, the calls follow the name.
+fn draw_workload_label(pen: &mut Pen<'_>, workload: &Workload, is_roomy: bool) {
+    let mut words = label(&workload.id, Ink::Muted);
+    if !is_roomy && !workload.calls.is_empty() {
+        // Only a call that fails is worth moving the name out of its column.
+        let is_failing = workload.calls.iter().any(|call| call.is_failing);
+        let aligned = words.clone().fit(u16::MAX, pen.look.symbols);
+        words = if is_failing {
+            with_calls(pen.look, workload, words)
+        } else {
+            with_calls(pen.look, workload, aligned).or(words)
+        };
+    }
+    draw_label(pen, &workload.id, words, figure(workload));
+}
+
+/// `calls ✘ db, cache` below the name of a workload. Those that fail come first.
+fn draw_calls(pen: &mut Pen<'_>, workload: &Workload) {
+    let look = pen.look;
+    let mut calls = Vec::from_iter(&workload.calls);
+    calls.stable_sort_by_key(|call| !call.is_failing);
+    let named = calls.into_iter().map(|call| {
+        if call.is_failing {
+            look.mark(Mark::Broken).and(Ink::Bad.say(&*call.service))
+        } else {
+            Ink::Link.say(&*call.service)
+        }
+    });
+    let Some(list) = named.reduce(|list, next| list.join(Ink::Muted.say(",")).and(next)) else {
+        return;
+    };
+
+    let words = Ink::Muted.say(look.word("dashboard-calls")).and(list);
+    let aligned = Ink::Plain.say(" ".repeat(KIND_COLUMNS)).join(words.clone());
+    pen.write(pen.label(pen.y + 1), aligned.or(words));
+}
+
 /// `svc +  cart 2/2`: the tag selects the Service, and the name its workload.
 fn draw_shared_label(pen: &mut Pen<'_>, service: &Service, workload: &Workload) {
     let tag = pen.write(pen.label(pen.y), Ink::Link.say("svc"));
@@ -102,8 +157,8 @@ fn draw_shared_label(pen: &mut Pen<'_>, service: &Service, workload: &Workload) 
     pen.place(tag, &service.id);
 
     pen.indent += KIND_COLUMNS as u16;
-    marks::draw_label(pen, Ink::Strong.say(&*workload.id.name), figure(workload), None);
-    pen.place(pen.label(pen.y), &workload.id);
+    let name = with_calls(pen.look, workload, Ink::Strong.say(&*workload.id.name));
+    draw_label(pen, &workload.id, name, figure(workload));
     pen.indent -= KIND_COLUMNS as u16;
 }
 
@@ -117,8 +172,14 @@ fn figure(workload: &Workload) -> Phrase {
     }
 }
 
-fn draw_pods(pen: &mut Pen<'_>, scene: &Scene<'_>, workload: &Workload, form: PodForm) {
-    let look = pen.look;
+/// In a line, a name leaves `reserved` columns for the Pod's requests.
+fn draw_pods(
+    pen: &mut Pen<'_>,
+    scene: &Scene<'_>,
+    workload: &Workload,
+    form: PodForm,
+    reserved: u16,
+) {
     for lane in (0..pen.picture.lanes.len()).filter(|lane| workload.spread.lanes[*lane].count > 0) {
         let cell = pen.plan.cell(lane, pen.y);
         if form == PodForm::Mark {
@@ -128,37 +189,43 @@ fn draw_pods(pen: &mut Pen<'_>, scene: &Scene<'_>, workload: &Workload, form: Po
 
         let mut pods = Vec::from_iter(workload.pods.iter().filter(|pod| pod.lane == Some(lane)));
         pods.stable_sort_by_key(|pod| pod.placed_at);
-        for (row, pod) in (0..).zip(pods) {
-            let cell = Rect { y: cell.y + row, ..cell };
-            let (mark, detail) = (look.mark(pod.mark), detail(look, scene, pod));
-            let name = mark.clone().and(Ink::Plain.say(look.short_name(pod)));
-
+        for (index, pod) in (0..).zip(pods) {
             if form == PodForm::Tall {
-                let status = if is_quiet(scene, pod) {
-                    detail.each(|it| Ink::Muted.say(&pod.status).and(it))
-                } else {
-                    detail
-                };
-                if look.symbols.has_tints {
-                    pen.sheet.fills.push((Rect { height: 2, ..cell }, Tint::of(pod.mark)));
-                }
-                pen.write(cell, name);
-                pen.write(Rect { y: cell.y + 1, ..cell }, status);
-                pen.place(Rect { height: 2, ..cell }, &pod.id);
-                continue;
-            }
-
-            // What is wrong with a Pod matters more than its name, which the selection shows.
-            let whole = detail.clone().each(|it| name.clone().and(it));
-            let line = if is_quiet(scene, pod) {
-                whole
+                draw_card(pen, scene, pod, lane, pen.y + 2 * index);
             } else {
-                whole.or(detail.each(|it| mark.clone().and(it)))
-            };
-            pen.write(cell, line.or(name));
-            pen.place(cell, &pod.id);
+                draw_line(pen, scene, pod, Rect { y: cell.y + index, ..cell }, reserved);
+            }
         }
     }
+}
+
+fn draw_card(pen: &mut Pen<'_>, scene: &Scene<'_>, pod: &PodCard, lane: usize, y: u16) {
+    let (card, cell) = (Rect { height: 2, ..pen.plan.lane(lane, y) }, pen.plan.cell(lane, y));
+    if pen.look.symbols.has_tints {
+        pen.sheet.fills.push((card, Tint::of(pod.mark)));
+    }
+
+    let mut status = detail(pen.look, scene, pod);
+    if is_quiet(scene, pod) {
+        status = status.each(|detail| Ink::Muted.say(&pod.status).and(detail));
+    }
+    let inside = Rect { x: cell.x, width: card.right() - cell.x, ..card };
+    pen.write(inside, pen.pod_name(pod, Ink::Plain));
+    pen.write(Rect { y: y + 1, ..inside }, below_name(status));
+    pen.place(inside, &pod.id);
+}
+
+fn draw_line(pen: &mut Pen<'_>, scene: &Scene<'_>, pod: &PodCard, cell: Rect, reserved: u16) {
+    let (name, detail) = (pen.pod_name(pod, Ink::Plain), detail(pen.look, scene, pod));
+    let mut line = followed_by(&name, detail.clone());
+    if !is_quiet(scene, pod) {
+        // What is wrong with a Pod matters more than its name, which the selection shows.
+        line = line.or(followed_by(&pen.look.mark(pod.mark), detail));
+    } else if let Some(steady) = name.clone().whole(cell.width.saturating_sub(reserved)) {
+        line = followed_by(&steady, detail).or(line);
+    }
+    pen.write(cell, line.or(name));
+    pen.place(cell, &pod.id);
 }
 
 fn is_quiet(scene: &Scene<'_>, pod: &PodCard) -> bool {
@@ -203,10 +270,10 @@ fn draw_pending(pen: &mut Pen<'_>, workload: &Workload) {
             String::new()
         };
         let status = Ink::Busy.say(format!("{}{more}", pod.status));
-        let name = look.mark(pod.mark).and(Ink::Plain.say(look.short_name(pod)));
+        let name = pen.pod_name(pod, Ink::Plain);
         let label =
             Rect { x: pen.indent + 1, width: pen.label(y).width.saturating_sub(1), ..pen.label(y) };
-        pen.write(label, name.and(status.clone()).or(look.mark(pod.mark).and(status)));
+        pen.write(label, followed_by(&name, status.clone()).or(look.mark(pod.mark).and(status)));
         pen.place(label, &pod.id);
 
         for refusal in &pod.refusals {

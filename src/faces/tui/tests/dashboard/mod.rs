@@ -1,6 +1,7 @@
 //! The dashboard, as a user drives it with keys and clicks.
 
 mod actions;
+mod cluster;
 mod contrast;
 mod history;
 mod judge;

@@ -328,10 +328,13 @@ fn after_a_repair_the_status_is_about_the_failure_that_is_left() {
 #[test]
 fn a_quota_names_its_namespace_only_among_several() {
     let mut user = open(&LAB, SIZES[0]);
-    assert!(!user.screen().contains("default:"), "{}", user.screen());
+    assert!(!user.screen().contains("namespace default"), "{}", user.screen());
 
     user.press("'kubectl create namespace trial' enter wait:1s");
     user.press("'kubectl -n trial create quota small --hard=pods=2' enter wait:1s");
     let screen = user.press("'kubectl -n trial run one --image=nginx' enter wait:5s esc");
-    assert!(screen.contains("trial: 1/2") && screen.contains("default: 4/8"), "{screen}");
+    for (namespace, usage) in [("default", "4/8 pods"), ("trial", "1/2 pods")] {
+        let above = screen.lines().take_while(|row| !row.contains(usage)).last().unwrap();
+        assert_eq!(above.trim(), format!("namespace {namespace}"), "{screen}");
+    }
 }
