@@ -253,6 +253,8 @@ dashboard-running-variants = Comparing variants and possible fixes...
 
 dashboard-palette = Actions
 dashboard-palette-session = Session
+dashboard-palette-unavailable = Not available
+dashboard-palette-requires = requires { $need }
 dashboard-palette-speed = Change the speed
 dashboard-palette-save = Save the actions so far as a scenario
 dashboard-palette-report = Save an HTML report

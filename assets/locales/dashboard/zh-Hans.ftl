@@ -230,6 +230,8 @@ dashboard-running-variants = 正在比较变体与可能的修复……
 
 dashboard-palette = 操作
 dashboard-palette-session = 会话
+dashboard-palette-unavailable = 不可用
+dashboard-palette-requires = 需要 { $need }
 dashboard-palette-speed = 调整速度
 dashboard-palette-save = 将目前为止的操作保存为场景
 dashboard-palette-report = 保存 HTML 报告

@@ -230,6 +230,8 @@ dashboard-running-variants = 正在比較變體與可能的修正……
 
 dashboard-palette = 操作
 dashboard-palette-session = 工作階段
+dashboard-palette-unavailable = 無法使用
+dashboard-palette-requires = 需要 { $need }
 dashboard-palette-speed = 調整速度
 dashboard-palette-save = 將目前為止的操作儲存為情境
 dashboard-palette-report = 儲存 HTML 報告

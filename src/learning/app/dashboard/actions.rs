@@ -13,7 +13,7 @@ use crate::lab::words;
 pub use super::scaling::{ScaleChoice, scale, scale_choices, scale_label};
 
 /// In a larger cluster, an action is checked only when the user chooses it.
-const CHECKED_PODS_MAX: usize = 300;
+pub(crate) const CHECKED_PODS_MAX: usize = 300;
 
 /// The command that carries out an action, or the reason why it is not available.
 pub type Effect = Result<LabCommand, String>;

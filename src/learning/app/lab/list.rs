@@ -1,9 +1,9 @@
 //! The one menu of what can be broken or repaired. On the dashboard it also has the views and commands.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::{OnceCell, RefCell, RefMut};
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
+use podlab_engine::{Sort, SortedMap};
 use podlab_lab::variant;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{self, Failure, Group, Need, Plan, Survey, Target};
@@ -16,6 +16,7 @@ use super::report::Sentence;
 use super::{runs, words};
 use crate::action::Action;
 use crate::context::Context;
+use crate::dashboard::actions::CHECKED_PODS_MAX;
 use crate::dashboard::{self, menu};
 use crate::guidance::secrets;
 use crate::locale::LocaleExt;
@@ -62,6 +63,8 @@ struct Plans {
     around: Option<Survey>,
     general: Option<Survey>,
     by_name: SortedMap<String, Result<Arc<[Plan]>, Need>>,
+    /// What each failure lacks, if anything.
+    needs: SortedMap<String, Option<Need>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,6 +73,32 @@ enum Section {
     Faults,
     Views,
     Session,
+    /// The failures that cannot happen at present.
+    Unavailable,
+}
+
+/// The rows below a heading.
+struct Members<'a> {
+    section: Section,
+    rows: Vec<Row<'a>>,
+    /// How many are shown while it is folded.
+    shown: usize,
+}
+
+impl<'a> Members<'a> {
+    /// A folded group shows the failures that people want to see most.
+    fn of(section: Section, rows: impl Iterator<Item = Row<'a>>) -> Self {
+        let shown = match section {
+            Section::Unavailable => usize::MAX,
+            Section::Failures(Group::Pods) => 4,
+            Section::Failures(Group::Network)
+            | Section::Faults
+            | Section::Views
+            | Section::Session => 0,
+            Section::Failures(_) => 1,
+        };
+        Self { section, rows: rows.collect(), shown }
+    }
 }
 
 enum Row<'a> {
@@ -272,25 +301,54 @@ impl List {
         })
     }
 
-    fn plans_of(&self, failure: &Failure, cluster: &Cluster) -> Result<Arc<[Plan]>, Need> {
-        let plans = &mut *self.plans.borrow_mut();
+    /// The plans for the present Pods and the present target.
+    fn current_plans(&self, cluster: &Cluster) -> RefMut<'_, Plans> {
+        let mut plans = self.plans.borrow_mut();
         let revision = cluster.revision_of(Kind::Pod);
         let object = self.query(cluster).target.clone().or_else(|| self.object());
         if plans.revision != revision || plans.object != object {
             *plans = Plans { revision, object, ..Plans::default() };
         }
+        plans
+    }
 
-        let Plans { object, around, general, by_name, .. } = plans;
+    fn make_plans(
+        &self,
+        failure: &Failure,
+        cluster: &Cluster,
+        count: usize,
+    ) -> Result<Vec<Plan>, Need> {
+        let Plans { object, around, general, .. } = &mut *self.current_plans(cluster);
         let is_typed = self.query(cluster).target.is_some();
-        let make = || {
-            let aim = object.as_ref().filter(|key| is_typed || concerns(failure, key, cluster));
-            let survey = match aim {
-                Some(key) => around.get_or_insert_with(|| Survey::around(cluster, key)),
-                None => general.get_or_insert_with(|| Survey::of(cluster)),
-            };
-            Plan::choices(failure, cluster, survey, TARGETS_MAX).map(Arc::from)
+        let aim = object.as_ref().filter(|key| is_typed || concerns(failure, key, cluster));
+        let survey = match aim {
+            Some(key) => around.get_or_insert_with(|| Survey::around(cluster, key)),
+            None => general.get_or_insert_with(|| Survey::of(cluster)),
         };
-        by_name.entry(failure.name.clone()).or_insert_with(make).clone()
+        Plan::choices(failure, cluster, survey, count)
+    }
+
+    fn plans_of(&self, failure: &Failure, cluster: &Cluster) -> Result<Arc<[Plan]>, Need> {
+        if let Some(known) = self.current_plans(cluster).by_name.get(&failure.name) {
+            return known.clone();
+        }
+        let made = self.make_plans(failure, cluster, TARGETS_MAX).map(Arc::from);
+        self.plans.borrow_mut().by_name.insert(failure.name.clone(), made.clone());
+        made
+    }
+
+    /// Why the dashboard cannot inject a failure. This plans one target and no fixes, to be quick.
+    fn need_of(&self, context: &Context<'_>, failure: &Failure) -> Option<Need> {
+        let cluster = context.cluster()?;
+        if !is_on_dashboard(context) || cluster.count_of(Kind::Pod) > CHECKED_PODS_MAX {
+            return None;
+        }
+        if let Some(known) = self.current_plans(cluster).needs.get(&failure.name) {
+            return *known;
+        }
+        let need = self.make_plans(&failure.without_protections(), cluster, 1).err();
+        self.plans.borrow_mut().needs.insert(failure.name.clone(), need);
+        need
     }
 
     fn rows<'a>(&self, context: &Context<'a>) -> Vec<Row<'a>> {
@@ -337,9 +395,16 @@ impl List {
         let harden = (is_lab(context) && is_free).then_some(Row::Harden);
         if !self.words.is_empty() {
             let found = failure::search(&failures, &query.failure).into_iter();
-            let (named, others): (Vec<_>, Vec<_>) = found
+            let (mut named, mut others): (Vec<_>, Vec<_>) = found
                 .partition(|it| it.name == query.failure || failure::is_named(it, &self.words));
-            let [named, others] = [named, others].map(|it| it.into_iter().map(Row::Failure));
+            // Enter after a failure's own name must not inject another one.
+            let is_unavailable = |failure: &mut &Failure| {
+                failure.name != query.failure && self.need_of(context, failure).is_some()
+            };
+            let mut unavailable = Vec::from_iter(named.extract_if(.., is_unavailable));
+            unavailable.extend(others.extract_if(.., is_unavailable));
+            let [named, others, unavailable] =
+                [named, others, unavailable].map(|found| found.into_iter().map(Row::Failure));
             let harden = harden.filter(|_| self.words.trim() == catalog::HARDEN);
             let words = self.words.to_lowercase();
             let is_found = |entry: &menu::Entry| {
@@ -358,6 +423,7 @@ impl List {
                 .chain(entries)
                 .chain(faults)
                 .chain(others)
+                .chain(unavailable)
                 .collect();
         }
 
@@ -368,14 +434,63 @@ impl List {
         rows.extend(live.broken().rev().filter(|_| is_open).map(Row::Repair).chain(first));
         rows.extend(additions.into_iter().map(Row::Entry));
 
-        self.add_own_rows(context, &mut failures, &faults, &mut rows);
-        let faults = (Section::Faults, faults.into_iter().map(Row::Fault).collect());
-        let entries = entries
-            .into_iter()
-            .map(|(section, entries)| (section, entries.into_iter().map(Row::Entry).collect()));
-        rows.extend(self.sections(&failures, [faults].into_iter().chain(entries).collect()));
+        let mut sections = if is_on_dashboard(context) {
+            self.sections_around(context, failures, faults)
+        } else {
+            self.add_own_rows(context, &mut failures, &faults, &mut rows);
+            let faults = Members::of(Section::Faults, faults.into_iter().map(Row::Fault));
+            groups(&failures).chain([faults]).collect()
+        };
+        sections.extend(
+            entries.into_iter().map(|(section, entries)| {
+                Members::of(section, entries.into_iter().map(Row::Entry))
+            }),
+        );
+        sections.stable_sort_by_key(|members| members.section == Section::Unavailable);
+
+        rows.extend(sections.into_iter().flat_map(|members| self.headed(members)));
         rows.extend(harden);
         rows
+    }
+
+    /// The dashboard's groups. Those with failures of the selected object come first, and show them all.
+    fn sections_around<'a>(
+        &self,
+        context: &Context<'a>,
+        mut failures: Vec<&'a Failure>,
+        faults: Vec<FaultRow>,
+    ) -> Vec<Members<'a>> {
+        let unavailable =
+            failures.extract_if(.., |failure| self.need_of(context, failure).is_some());
+        let unavailable = Members::of(Section::Unavailable, unavailable.map(Row::Failure));
+
+        let aim = self.object().zip(context.cluster());
+        let is_own = |row: &Row<'_>| match (row, &aim) {
+            (Row::Failure(failure), Some((object, cluster))) => concerns(failure, object, cluster),
+            _ => false,
+        };
+        let (mut sections, others): (Vec<_>, Vec<_>) =
+            groups(&failures).partition(|members| members.rows.iter().any(is_own));
+        for members in &mut sections {
+            members.rows.stable_sort_by_key(|row| !is_own(row));
+            members.shown = members.rows.partition_point(is_own);
+        }
+        sections.extend(others);
+
+        let own_faults = self.own_faults(&faults);
+        let shown = own_faults.len();
+        let rows = own_faults.into_iter().chain(faults.into_iter().map(Row::Fault)).collect();
+        sections.push(Members { section: Section::Faults, rows, shown });
+        sections.extend((!unavailable.rows.is_empty()).then_some(unavailable));
+        sections
+    }
+
+    /// The single faults of the selected Pod or node.
+    fn own_faults<'a>(&self, faults: &[FaultRow]) -> Vec<Row<'a>> {
+        let has_faults =
+            self.object().is_some_and(|object| matches!(object.kind, Kind::Pod | Kind::Node));
+        let Some(name) = self.selected().filter(|_| has_faults) else { return Vec::new() };
+        faults.iter().filter_map(|row| row.about(&name)).map(Row::Fault).collect()
     }
 
     /// Moves what can happen to the selected object into `rows`.
@@ -386,53 +501,24 @@ impl List {
         faults: &[FaultRow],
         rows: &mut Vec<Row<'a>>,
     ) {
-        let Some(((object, name), cluster)) =
-            self.object().zip(self.selected()).zip(context.cluster())
-        else {
-            return;
-        };
+        let Some((object, cluster)) = self.object().zip(context.cluster()) else { return };
 
-        // Planning every failure would delay the key, so the dashboard says in the preview what one lacks.
         let is_own = |failure: &mut &Failure| {
-            concerns(failure, &object, cluster)
-                && (is_on_dashboard(context) || self.plans_of(failure, cluster).is_ok())
+            concerns(failure, &object, cluster) && self.plans_of(failure, cluster).is_ok()
         };
         let own = Vec::from_iter(failures.extract_if(.., is_own).map(Row::Failure));
-        let has_faults = matches!(object.kind, Kind::Pod | Kind::Node);
-        let own_faults =
-            faults.iter().filter(|_| has_faults).filter_map(|row| row.about(&name)).map(Row::Fault);
+        let own_faults = self.own_faults(faults).into_iter();
         match self.around {
             Some(TopologyItem::Component { .. }) => rows.extend(own_faults.chain(own)),
             _ => rows.extend(own.into_iter().chain(own_faults)),
         }
     }
 
-    /// A folded group shows the failures that people want to see most.
-    fn sections<'a>(
-        &self,
-        failures: &[&'a Failure],
-        others: Vec<(Section, Vec<Row<'a>>)>,
-    ) -> Vec<Row<'a>> {
-        let groups = failures.chunk_by(|one, other| one.group == other.group);
-        let groups = groups.map(|it| {
-            (Section::Failures(it[0].group), it.iter().copied().map(Row::Failure).collect())
-        });
-
-        let mut rows = Vec::new();
-        for (section, members) in groups.chain(others) {
-            let shown = match section {
-                _ if self.unfolded.contains(&section) => members.len(),
-                Section::Failures(Group::Pods) => 4,
-                Section::Failures(Group::Network)
-                | Section::Faults
-                | Section::Views
-                | Section::Session => 0,
-                Section::Failures(_) => 1,
-            };
-            rows.push(Row::Heading { section, hidden: members.len().saturating_sub(shown) });
-            rows.extend(members.into_iter().take(shown));
-        }
-        rows
+    fn headed<'a>(&self, members: Members<'a>) -> impl Iterator<Item = Row<'a>> + use<'a> {
+        let Members { section, rows, shown } = members;
+        let shown = if self.unfolded.contains(&section) { rows.len() } else { shown };
+        let heading = Row::Heading { section, hidden: rows.len().saturating_sub(shown) };
+        [heading].into_iter().chain(rows.into_iter().take(shown))
     }
 
     #[must_use]
@@ -447,7 +533,18 @@ impl List {
         for (index, row) in rows.iter().enumerate() {
             let is_chosen = cursor == Some(index);
             let target = is_chosen.then(|| self.describe(context, row, &mut pane)).flatten();
-            pane.blocks.push(block(context, row, index, is_chosen, target));
+            let need = match row {
+                Row::Failure(failure) => self.need_of(context, failure),
+                _ => None,
+            };
+            let reason = need.map(|need| {
+                context.sentence(
+                    "dashboard-palette-requires",
+                    &[("need", &words::need(context.locale, need))],
+                )
+            });
+            pane.dimmed.extend(need.map(|_| index));
+            pane.blocks.push(block(context, row, index, is_chosen, target.or(reason)));
         }
         if rows.is_empty() {
             let text = match self.words.as_str() {
@@ -559,12 +656,20 @@ impl List {
     }
 }
 
+fn groups<'a>(failures: &[&'a Failure]) -> impl Iterator<Item = Members<'a>> {
+    let groups = failures.chunk_by(|one, other| one.group == other.group);
+    groups.map(|group| {
+        Members::of(Section::Failures(group[0].group), group.iter().copied().map(Row::Failure))
+    })
+}
+
+/// `note` is a failure's target, or what it requires.
 fn block(
     context: &Context<'_>,
     row: &Row<'_>,
     index: usize,
     is_chosen: bool,
-    target: Option<String>,
+    note: Option<String>,
 ) -> LabBlock {
     let locale = context.locale;
     let (look, title, detail) = match row {
@@ -582,6 +687,7 @@ fn block(
                 Section::Faults => context.text("lab-group-faults"),
                 Section::Views => context.text("help-views"),
                 Section::Session => context.text("dashboard-palette-session"),
+                Section::Unavailable => context.text("dashboard-palette-unavailable"),
             };
             let more =
                 (*hidden > 0).then(|| locale.with("lab-more", &[("count", (*hidden).into())]));
@@ -590,7 +696,7 @@ fn block(
         Row::Failure(failure) => {
             let known = context.active.map(|active| active.view.lab.live.runs());
             let result = known.and_then(|it| runs::last_result(locale, it, &failure.name));
-            (RowLook::Failure, words::title(locale, failure).to_owned(), target.or(result))
+            (RowLook::Failure, words::title(locale, failure).to_owned(), note.or(result))
         }
         Row::Fault(row) => {
             let look = if row.first.is_repair { RowLook::Repair } else { RowLook::Failure };

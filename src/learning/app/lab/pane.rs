@@ -24,6 +24,8 @@ pub struct Pane {
     pub offers: Vec<Offer>,
     /// What the picture marks, because it would be hit.
     pub marked: Vec<ObjectKey>,
+    /// The indices of the rows that are not available.
+    pub dimmed: Vec<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]

@@ -102,6 +102,10 @@ pub fn machine(locale: &Locale, machine: Machine) -> String {
 /// "This failure needs …"
 #[must_use]
 pub fn needs(locale: &Locale, need: Need) -> String {
-    let what = locale.text(&format!("lab-need-{}", need.name()));
-    locale.sentence("lab-needs", &[("need", &what)])
+    locale.sentence("lab-needs", &[("need", &self::need(locale, need))])
+}
+
+/// Such as `a ready Pod`.
+pub(super) fn need(locale: &Locale, need: Need) -> String {
+    locale.text(&format!("lab-need-{}", need.name()))
 }

@@ -108,7 +108,11 @@ pub(in crate::screen) fn pane(
     let ground = panes::paint_ground(context, area, buffer);
     let inside =
         Rect { x: area.x + 1, width: area.width.saturating_sub(3), ..area }.intersection(area);
-    let setter = Setter { context, columns: usize::from(inside.width).max(CLOCK_COLUMNS + 2) };
+    let setter = Setter {
+        context,
+        dimmed: &pane.dimmed,
+        columns: usize::from(inside.width).max(CLOCK_COLUMNS + 2),
+    };
 
     let margin = u16::from(inside.height > 22);
     text::put(buffer, inside, margin, &setter.heading(pane));
@@ -174,6 +178,7 @@ pub(in crate::screen) fn pane(
 struct Setter<'a> {
     context: &'a ScreenContext<'a>,
     columns: usize,
+    dimmed: &'a [usize],
 }
 
 impl Setter<'_> {
@@ -295,6 +300,20 @@ impl Setter<'_> {
 
     fn lines(&self, block: &LabBlock) -> Vec<Line<'static>> {
         match block {
+            LabBlock::Row { index, title, detail, is_chosen, .. }
+                if self.dimmed.contains(index) =>
+            {
+                vec![self.dimmed_row(title, detail, *is_chosen)]
+            }
+            LabBlock::Row {
+                look: RowLook::Folded | RowLook::Unfolded,
+                title,
+                detail,
+                is_chosen: false,
+                ..
+            } => {
+                vec![self.group_rule(title, detail)]
+            }
             LabBlock::Row { look, title, detail, is_chosen, .. } => {
                 vec![self.list_row(*look, title, detail, *is_chosen)]
             }
@@ -352,6 +371,32 @@ impl Setter<'_> {
             .zip(facts.chunks(1))
             .flat_map(|(head, fact)| self.hanging(head, &pieces(self.context, fact)))
             .collect()
+    }
+
+    fn group_rule(&self, title: &str, detail: &str) -> Line<'static> {
+        let title = format!(" {title} ");
+        let detail = if detail.is_empty() { String::new() } else { format!(" {detail}") };
+        let room = self.columns.saturating_sub(text::width(&title) + text::width(&detail));
+        text::spans(vec![
+            self.piece(title, Meaning::Accent),
+            self.piece(self.context.theme.pick("─", "-").repeat(room), Meaning::Frame),
+            self.piece(detail, Meaning::Muted),
+        ])
+    }
+
+    /// The reason gives way to the title, since the details below repeat it.
+    fn dimmed_row(&self, title: &str, reason: &str, is_chosen: bool) -> Line<'static> {
+        let theme = self.context.theme;
+        let head = format!("{}  ", theme.pointer(is_chosen));
+        let room = self.columns.saturating_sub(text::width(&head) + text::width(title) + 2);
+        let reason = text::cut(reason, room, theme.ellipsis());
+
+        let meaning = if is_chosen { Meaning::Selected } else { Meaning::Gone };
+        self.spread(
+            self.piece(head, meaning),
+            self.piece(title, meaning),
+            self.piece(reason, meaning),
+        )
     }
 
     fn list_row(&self, look: RowLook, title: &str, detail: &str, is_chosen: bool) -> Line<'static> {

@@ -6,6 +6,7 @@ mod contrast;
 mod history;
 mod judge;
 mod keys;
+mod menu;
 mod playback;
 mod saving;
 mod status;
