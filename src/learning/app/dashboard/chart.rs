@@ -4,7 +4,7 @@
 use podlab_cluster::ComponentName;
 use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
 use podlab_lab::Standing;
-use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
+use podlab_lab::recording::{Lane, LaneId, Period, Recording, State, Subject};
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::problem::Problem;
 
@@ -12,6 +12,7 @@ use super::history::{History, HistoryRow};
 use super::scene::{Role, Scene};
 use super::status::Status;
 use crate::lab::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
+use crate::picture::words::short_kind;
 
 /// The lengths of the time axis, in seconds. It takes the first that is long enough.
 const LENGTHS: [u64; 9] = [20, 40, 60, 120, 240, 420, 900, 1_800, 3_600];
@@ -24,6 +25,9 @@ const LOOK_AHEAD: SimDuration = SimDuration::from_secs(120);
 
 /// It starts at an action that is still active, unless that began longer ago than this.
 const LOOK_BACK: SimDuration = SimDuration::from_secs(360);
+/// A chart of so many rows also has each client, and the actions shortly before the latest one.
+const TALL_ROWS: usize = 9;
+const TALL_LOOK_BACK: SimDuration = SimDuration::from_secs(60);
 
 /// `rows` includes those of the requests. `None` until recording has started.
 #[must_use]
@@ -42,7 +46,7 @@ pub fn of(
         .rows
         .iter()
         .find(|row| row.standing == Standing::Active && now.since(row.at) <= LOOK_BACK);
-    let from = active
+    let mut from = active
         .map(|row| row.at)
         .filter(|_| status.problem_count() > 1)
         .into_iter()
@@ -58,6 +62,12 @@ pub fn of(
     if subjects.is_empty() {
         subjects = of_selection(scene, from.unwrap_or(now));
     }
+    if let Some(earlier) =
+        from.filter(|_| is_tall(scene, rows)).and_then(|from| earlier_action(history, from))
+    {
+        subjects.extend(changed(scene, earlier));
+        from = Some(earlier);
+    }
     if scene.is_secret() {
         subjects.clear();
     }
@@ -70,6 +80,12 @@ pub fn of(
     let ids = Vec::from_iter(ids.filter(|id| seen.insert(*id)).take(rows.saturating_sub(1)));
     let period = period(scene, from, status.is_healthy(), recording, &ids);
     Some(draw(scene, history, recording, &ids, period, columns, rows))
+}
+
+/// The first action shortly before an instant.
+fn earlier_action(history: &History<'_>, before: SimTime) -> Option<SimTime> {
+    let actions = history.rows.iter().filter(|row| !row.item.only_looks());
+    actions.map(|row| row.at).find(|at| *at < before && before.since(*at) <= TALL_LOOK_BACK)
 }
 
 /// The recording does not count a Pod on a silent node as ready, but kubectl and the cluster view do.
@@ -101,6 +117,8 @@ pub(super) fn draw(
         now: scene.now(),
         // The dashboard has its total elsewhere.
         has_totals: !scene.active.session.lesson().is_sandbox(),
+        lists_clients: is_tall(scene, rows),
+        workload_columns: workload_columns(scene),
     };
     TimeChart::live(scene.context.locale, recording, &frame)
 }
@@ -153,18 +171,59 @@ fn subject_of(scene: &Scene<'_>, key: &ObjectKey) -> Subject {
     }
 }
 
-fn live_lane(scene: &Scene<'_>, recording: &Recording, id: LaneId) -> LiveLane {
-    let pod = match &recording[id].subject {
-        Subject::Pod(key) => Some(key),
-        _ => None,
-    };
-    LiveLane {
-        id,
-        name: pod
-            .zip(recording.workload_of(id))
-            .map(|(pod, workload)| scene.pod_name(pod, workload)),
-        grace_ends_at: pod.and_then(|key| Some(scene.pod(key)?.grace.as_ref()?.until)),
+fn is_tall(scene: &Scene<'_>, rows: usize) -> bool {
+    rows >= TALL_ROWS && !scene.context.is_on_page()
+}
+
+/// The web app lays the names out itself.
+fn workload_columns(scene: &Scene<'_>) -> usize {
+    if scene.context.is_on_page() {
+        return 0;
     }
+    let bands = scene.picture.bands.iter().filter(|band| !band.is_system);
+    let workloads = bands.flat_map(|band| band.workloads());
+    workloads.map(|workload| workload.id.name.len()).max().unwrap_or(0)
+}
+
+fn live_lane(scene: &Scene<'_>, recording: &Recording, id: LaneId) -> LiveLane {
+    let subject = &recording[id].subject;
+    let mut lane = LiveLane {
+        id,
+        name: None,
+        shorter_names: Vec::new(),
+        grace_ends_at: grace_ends_at(scene, subject),
+    };
+
+    match (subject, recording.workload_of(id)) {
+        (Subject::Pod(pod), workload) if scene.context.is_on_page() => {
+            lane.name = workload.map(|workload| scene.pod_name(pod, workload));
+        }
+        _ if scene.context.is_on_page() => {}
+        (Subject::Pod(pod), Some(workload)) => {
+            let short = scene.pod_name(pod, workload);
+            let suffix =
+                short.find(scene.context.symbols.ellipsis()).map(|at| short[at..].to_owned());
+            lane.name = Some(pod.name.to_string());
+            lane.shorter_names = [short].into_iter().chain(suffix).collect();
+        }
+        (
+            Subject::Workload(key)
+            | Subject::Service(key)
+            | Subject::Claim(key)
+            | Subject::Quota(key),
+            _,
+        ) => {
+            lane.shorter_names =
+                vec![format!("{}/{}", short_kind(key.kind), key.name), key.name.to_string()];
+        }
+        _ => {}
+    }
+    lane
+}
+
+fn grace_ends_at(scene: &Scene<'_>, subject: &Subject) -> Option<SimTime> {
+    let Subject::Pod(key) = subject else { return None };
+    Some(scene.pod(key)?.grace.as_ref()?.until)
 }
 
 /// `from` is when the action began that the chart is about.
@@ -190,7 +249,7 @@ fn period(
         .fold(scene.steps().next_back().map_or(from, |step| step.at.max(from)), SimTime::max);
     let mut end = if is_over { now.min(last_change + QUIET_TIME) } else { now };
 
-    let deadlines = ids.iter().filter_map(|id| live_lane(scene, recording, *id).grace_ends_at);
+    let deadlines = ids.iter().filter_map(|id| grace_ends_at(scene, &recording[*id].subject));
     end = deadlines
         .filter(|at| at.since(now) <= LOOK_AHEAD)
         .chain(next_entry)
@@ -268,6 +327,7 @@ fn pods_on(scene: &Scene<'_>, node: &str, since: SimTime) -> Vec<Subject> {
 pub(super) fn changed(scene: &Scene<'_>, since: SimTime) -> Vec<Subject> {
     let period = scene.period_since(since);
     let lanes = scene.recording().into_iter().flat_map(Recording::lanes).map(|(_, lane)| lane);
+    let lanes = lanes.filter(|lane| !is_idle_quota(lane, period));
     let mut changed = Vec::from_iter(
         lanes.filter_map(|lane| Some((lane.stretches(period).nth(1)?.period.from, &lane.subject))),
     );
@@ -276,6 +336,16 @@ pub(super) fn changed(scene: &Scene<'_>, since: SimTime) -> Vec<Subject> {
     let is_count = |subject: &Subject| matches!(subject, Subject::Workload(_) | Subject::Quota(_));
     changed.stable_sort_by_key(|(at, subject)| (is_count(subject), *at));
     changed.into_iter().map(|(_, subject)| subject.clone()).collect()
+}
+
+/// Every replaced Pod moves a quota for a moment, which explains nothing unless it fills the quota.
+fn is_idle_quota(lane: &Lane, period: Period) -> bool {
+    if !matches!(lane.subject, Subject::Quota(_)) {
+        return false;
+    }
+    let mut states = lane.stretches(period).map(|stretch| stretch.state).peekable();
+    states.peek() == Some(&lane.state_before(period.to))
+        && !states.any(|state| matches!(state, State::Quota { is_full: true, .. }))
 }
 
 pub(super) fn of_selection(scene: &Scene<'_>, since: SimTime) -> Vec<Subject> {

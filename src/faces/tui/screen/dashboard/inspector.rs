@@ -1,4 +1,7 @@
 //! What enter opens for the selected object: why, describe, logs and YAML as pages of one screen.
+//! In a wide terminal, the cluster and its status stay in sight beside it.
+
+use std::cell::Cell;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
@@ -7,13 +10,16 @@ use ratatui::text::{Line, Span};
 use podlab_app::action::Action;
 use podlab_app::dashboard::panel;
 use podlab_app::dashboard::scene::Scene;
+use podlab_app::dashboard::status::Status;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::topology_item::TopologyItem;
 use podlab_app::web::content::Content;
 use podlab_explain::diagnosis::Subject;
 use podlab_model::{Kind, ObjectKey};
 
+use super::{PANEL_COLUMNS_MIN, Panes, item_of, key_of, paint_cluster, paint_side, result, select};
 use crate::hit::HitAreas;
 use crate::screen::text::{Source, TextScreen};
 use crate::screen::ui_command::UiCommand;
@@ -23,10 +29,15 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Surface;
 use crate::widget::text;
 
+/// The cluster gets the columns of a wider terminal.
+const PAGE_COLUMNS_MAX: u16 = 100;
+
 pub(crate) struct Inspector {
     subject: Subject,
     page: Page,
     screen: Box<dyn Screen>,
+    /// How far the cluster beside the page is scrolled.
+    cluster_top: Cell<u16>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,18 +71,32 @@ impl Inspector {
     /// `None` if nothing is selected.
     pub(crate) fn of_selection(scene: &Scene<'_>) -> Option<Self> {
         let (cluster, key) = (scene.cluster, scene.selected.clone()?);
+        let exists = cluster.object(&key).is_some();
         // A master need not have a Node, and a machine that is off may still have a Ready one.
-        let is_machine =
-            key.kind == Kind::Node && (cluster.object(&key).is_none() || !cluster.is_on(&key.name));
-        Some(Self::about(if is_machine {
-            Subject::Machine(key.name)
-        } else {
-            Subject::Object(key)
-        }))
+        let is_machine = key.kind == Kind::Node && (!exists || !cluster.is_on(&key.name));
+        if is_machine {
+            return Some(Self::about(Subject::Machine(key.name)));
+        }
+
+        // Where problems are hidden, an object that is not listed need not be healthy.
+        let is_healthy = exists
+            && !scene.is_secret()
+            && !scene.is_veiled
+            && !Status::of(scene).concerns_selection(scene);
+        let mut inspector = Self::about(Subject::Object(key));
+        if is_healthy && !scene.context.is_on_page() {
+            inspector.show(Page::Describe);
+        }
+        Some(inspector)
     }
 
     pub(crate) fn about(subject: Subject) -> Self {
-        Self { screen: Box::new(WhyScreen::about(subject.clone())), subject, page: Page::Why }
+        Self {
+            screen: Box::new(WhyScreen::about(subject.clone())),
+            subject,
+            page: Page::Why,
+            cluster_top: Cell::default(),
+        }
     }
 
     fn key(&self) -> Option<ObjectKey> {
@@ -98,6 +123,34 @@ impl Inspector {
             _ => Box::new(WhyScreen::about(self.subject.clone())),
         };
         self.page = page;
+    }
+
+    /// Inspects an object that was clicked in the cluster beside the page.
+    fn turn_to(&mut self, item: &TopologyItem, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        let scene = Scene::of(context).map(|scene| Scene { selected: key_of(item), ..scene });
+        if let Some(next) = scene.as_ref().and_then(Self::of_selection) {
+            *self = Self { cluster_top: self.cluster_top.clone(), ..next };
+        }
+        select(item)
+    }
+
+    /// The cluster and the status, in the rows that they have on the dashboard.
+    fn paint_dashboard(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let Some(scene) = Scene::of(context) else { return };
+        let height = Panes::of(context, &scene, context.body).cluster.height;
+        let cluster = Rect { height, ..area }.intersection(area);
+        let selected = self.key().as_ref().map(item_of);
+        paint_cluster(context, &scene, selected, &self.cluster_top, cluster, buffer, hits);
+
+        // A click on a problem would select another object than the one that the page shows.
+        let status = Rect { y: cluster.bottom(), height: area.height - cluster.height, ..area };
+        result::paint(context, &scene, status, true, buffer, &mut HitAreas::default());
     }
 
     fn paint_bar(
@@ -147,6 +200,15 @@ impl Inspector {
     }
 }
 
+/// The area of the bar and the page.
+fn own_area(context: &ScreenContext<'_>, area: Rect) -> Rect {
+    if area.width < PANEL_COLUMNS_MIN || context.is_on_page() {
+        return area;
+    }
+    let width = (area.width / 2 - 4).min(PAGE_COLUMNS_MAX);
+    Rect { x: area.right() - width, width, ..area }
+}
+
 /// The context of the page, which lies below the bar.
 fn below_bar<'a>(context: &ScreenContext<'a>, area: Rect) -> ScreenContext<'a> {
     let rows = area.height.min(1);
@@ -166,6 +228,10 @@ impl Screen for Inspector {
     }
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        if let Action::SelectItem(item) = action {
+            return self.turn_to(item, context);
+        }
+
         let pages = self.pages();
         let place = pages.iter().position(|page| *page == self.page).unwrap_or(0);
         let page = match action {
@@ -178,7 +244,8 @@ impl Screen for Inspector {
             return vec![UiCommand::Handled];
         }
 
-        let commands = self.screen.update(action, &below_bar(context, context.body));
+        let commands =
+            self.screen.update(action, &below_bar(context, own_area(context, context.body)));
         match self.key().filter(|_| commands.is_empty() && *action != Action::Enter) {
             Some(key) => object_actions::commands(action, &key, context),
             None => commands,
@@ -204,8 +271,15 @@ impl Screen for Inspector {
         buffer: &mut Buffer,
         hits: &mut HitAreas,
     ) {
-        self.paint_bar(context, Rect { height: area.height.min(1), ..area }, buffer, hits);
-        let inner = below_bar(context, area);
+        let own = own_area(context, area);
+        if own != area {
+            let left = Rect { width: own.x - area.x - 1, ..area };
+            self.paint_dashboard(context, left, buffer, hits);
+            paint_side(context, Rect { x: left.right(), width: own.width + 1, ..area }, buffer);
+        }
+
+        self.paint_bar(context, Rect { height: own.height.min(1), ..own }, buffer, hits);
+        let inner = below_bar(context, own);
         self.screen.paint(&inner, inner.body, buffer, hits);
     }
 

@@ -35,6 +35,7 @@ use podlab_app::dashboard::scene::{Scene, node_key};
 use podlab_app::lab::history_pane;
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
+use podlab_app::lab::time_chart::TimeChart;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
@@ -50,6 +51,8 @@ use super::{Screen, object_actions};
 use crate::hit::HitAreas;
 use crate::matrix::overview::Overview;
 use crate::screen_context::ScreenContext;
+use crate::theme::Surface;
+use crate::widget::text;
 pub(crate) use inspector::Inspector;
 use narration::Band;
 pub(crate) use prevent::PreventScreen;
@@ -139,12 +142,15 @@ fn unselected_problem(context: &ScreenContext<'_>) -> Option<Subject> {
     Situation::of(context)?.subject(&[])
 }
 
-fn select(item: &TopologyItem) -> Vec<UiCommand> {
-    let key = match item {
+fn key_of(item: &TopologyItem) -> Option<ObjectKey> {
+    match item {
         TopologyItem::Component { node, .. } => Some(node_key(node)),
         _ => item.key(),
-    };
-    Vec::from_iter(key.map(|key| UiCommand::Dashboard(Command::Select(key))))
+    }
+}
+
+fn select(item: &TopologyItem) -> Vec<UiCommand> {
+    Vec::from_iter(key_of(item).map(|key| UiCommand::Dashboard(Command::Select(key))))
 }
 
 impl DashboardScreen {
@@ -219,18 +225,7 @@ impl Screen for DashboardScreen {
         let Some(scene) = Scene::of(context) else { return };
         let panes = Panes::of(context, &scene, area);
         let selected = scene.selected.as_ref().map(item_of);
-
-        let overview = Overview::draw(&scene, panes.cluster.as_size());
-        self.top.set(overview.top_for(selected.as_ref(), self.top.get()));
-        for place in
-            overview.paint(context.theme, selected.as_ref(), self.top.get(), panes.cluster, buffer)
-        {
-            // A click only ever selects, so that clicking a selected object twice does no harm.
-            if let Some(item) = place.item() {
-                hits.add(place.area, Target::Button(Action::SelectItem(item.clone())));
-            }
-        }
-        hits.seen.selected = selected;
+        paint_cluster(context, &scene, selected, &self.top, panes.cluster, buffer, hits);
 
         let paint_selection =
             if panes.has_panel { selection::paint_panel } else { selection::paint_strip };
@@ -244,12 +239,50 @@ impl Screen for DashboardScreen {
     }
 }
 
+/// `top` is how far the workloads are scrolled. It follows the selection.
+fn paint_cluster(
+    context: &ScreenContext<'_>,
+    scene: &Scene<'_>,
+    selected: Option<TopologyItem>,
+    top: &Cell<u16>,
+    area: Rect,
+    buffer: &mut Buffer,
+    hits: &mut HitAreas,
+) {
+    let overview = Overview::draw(scene, area.as_size());
+    top.set(overview.top_for(selected.as_ref(), top.get()));
+    for place in overview.paint(context.theme, selected.as_ref(), top.get(), area, buffer) {
+        // A click only ever selects, so that clicking a selected object twice does no harm.
+        if let Some(item) = place.item() {
+            hits.add(place.area, Target::Button(Action::SelectItem(item.clone())));
+        }
+    }
+    hits.seen.selected = selected;
+}
+
+/// The ground of a pane beside the cluster. Without tints, its first column is a line.
+fn paint_side(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
+    buffer.set_style(area, context.theme.surface(Surface::Story));
+    if !context.theme.has_tints() {
+        let (edge, style) = (context.theme.pick("│", "|"), context.style(Meaning::Frame));
+        (0..area.height).for_each(|row| text::put_at(buffer, area, (0, row), edge, style));
+    }
+}
+
 /// Chart and table lines, each in parts of one colour.
 fn line_of(
     context: &ScreenContext<'_>,
     parts: Vec<podlab_app::lab::report::Sentence>,
 ) -> Line<'static> {
     context.spans(parts.into_iter().map(|part| (part.text, part.meaning)).collect())
+}
+
+/// The heading of a chart, which explains its signs.
+fn chart_rule(context: &ScreenContext<'_>, chart: &TimeChart, columns: u16) -> Line<'static> {
+    let signs = chart.unlabelled_signs(&chart.rows, context.locale, context.symbols);
+    // The signs of trouble come last, and need explaining most.
+    let signs = Vec::from_iter(signs.into_iter().rev().map(|sign| (sign.text, sign.meaning)));
+    rule(context, &context.text("dashboard-chart"), signs, columns.into())
 }
 
 /// `─ left ──── right ─`, which heads a pane. The last parts on the right give way if it is too narrow.
@@ -270,8 +303,9 @@ fn rule(
     let frame = |text: String| (text, context.style(Meaning::Frame));
     let mut parts = vec![frame(format!("{dash} ")), (left.to_owned(), context.theme.strong())];
     parts.push(frame(format!(" {}", dash.repeat(columns.saturating_sub(used(&right))))));
-    for (text, meaning) in right.into_iter().rev() {
-        parts.extend([(format!(" {text} "), context.style(meaning)), frame(dash.to_owned())]);
+    for (index, (text, meaning)) in right.into_iter().enumerate().rev() {
+        let end = if index == 0 { dash } else { " " };
+        parts.extend([(format!(" {text} "), context.style(meaning)), frame(end.to_owned())]);
     }
-    crate::widget::text::spans(parts)
+    text::spans(parts)
 }

@@ -3,18 +3,20 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
+use ratatui::text::{Line, Span};
 
 use podlab_app::action::Action;
 use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::{Severity, Status};
 use podlab_app::dashboard::{Command, chart, fixes, narration, repair};
+use podlab_app::lab::time_chart::TimeChart;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 use podlab_app::text::{cut, width};
 
-use super::{PANEL_COLUMNS_MIN, history, line_of, rule};
+use super::{PANEL_COLUMNS_MIN, chart_rule, history, line_of, rule};
 use crate::hit::HitAreas;
 use crate::matrix::palette::Tint;
 use crate::screen_context::ScreenContext;
@@ -26,6 +28,7 @@ const INDENT: u16 = 3;
 const PROBLEMS_MIN: usize = 3;
 /// Beside the chart: a heading, two rows and the total.
 const HISTORY_ROWS_MIN: usize = 4;
+const RULED_LANES_MIN: usize = 3;
 const TALL_PANE_ROWS: u16 = 9;
 
 /// A text that is wrapped into as many rows as it is granted, and cut there.
@@ -34,6 +37,8 @@ struct Paragraph {
     symbol: Option<Meaning>,
     text: String,
     style: Style,
+    /// The beginning of the text, if it is in bold.
+    lead: String,
     tint: Option<Tint>,
     /// At the right end of its first row.
     repair: Option<(String, Meaning)>,
@@ -138,41 +143,69 @@ pub(super) fn paint(
         text::put_at(buffer, table, (2, rows.height), &total, context.style(Meaning::Muted));
 
         rest.width -= table.width + 1;
-        text::put(
-            buffer,
-            rest,
-            0,
-            &rule(context, &context.text("dashboard-chart"), Vec::new(), rest.width.into()),
-        );
-        rest = below(rest, 1);
     }
 
-    // The chart stands on the bottom row, so that the requests never move.
-    let Some(chart) =
-        chart::of(scene, &status, &history, usize::from(rest.width), chart_rows.lanes + 1)
-    else {
-        return;
-    };
-    let mut drawn = Vec::from_iter(
-        chart.lines(context.symbols).into_iter().map(|parts| line_of(context, parts)),
-    );
-    drawn.truncate(drawn.len() - (1 - chart_rows.axis));
-    let has_marks = chart_rows.marks > 0 || drawn.len() <= rest.height.into();
+    // Without the table beside it, the chart has a heading only if that leaves room for its lanes.
+    let has_rule = has_table || chart_rows.lanes > RULED_LANES_MIN;
+    let rows = chart_rows.lanes + 1 - usize::from(has_rule && !has_table);
+    if let Some(chart) = chart::of(scene, &status, &history, usize::from(rest.width), rows) {
+        let place = paint_chart(context, &chart, &chart_rows, has_rule, total, rest, buffer);
+        hits.add(place, Target::Tab(Tab::Timeline));
+    }
+}
+
+/// Returns the area of its lanes. They stand on the bottom row, so that the requests never move.
+fn paint_chart(
+    context: &ScreenContext<'_>,
+    chart: &TimeChart,
+    rows: &ChartRows,
+    has_rule: bool,
+    total: Option<String>,
+    mut area: Rect,
+    buffer: &mut Buffer,
+) -> Rect {
+    if has_rule {
+        text::put(buffer, area, 0, &chart_rule(context, chart, area.width));
+        area = below(area, 1);
+    }
+
+    let mut drawn = chart_lines(context, chart, has_rule, area.width.into());
+    drawn.truncate(drawn.len() - (1 - rows.axis));
+    let has_marks = rows.marks > 0 || drawn.len() <= area.height.into();
     let drawn = &drawn[usize::from(!has_marks)..];
-    let place = below(rest, rest.height.saturating_sub(drawn.len() as u16));
+    let place = below(area, area.height.saturating_sub(drawn.len() as u16));
     text::put_lines(buffer, place, drawn);
-    hits.add(place, Target::Tab(Tab::Timeline));
 
-    if let Some(total) = total.filter(|_| chart_rows.axis > 0) {
+    if let Some(total) = total.filter(|_| rows.axis > 0) {
         let margin = Rect { width: chart.first_column() as u16, ..place };
-        text::put_at(
-            buffer,
-            margin,
-            (1, place.height.saturating_sub(1)),
-            &total,
-            context.style(Meaning::Muted),
-        );
+        let at = (1, place.height.saturating_sub(1));
+        text::put_at(buffer, margin, at, &total, context.style(Meaning::Muted));
     }
+    place
+}
+
+/// Without a heading to explain them, each lane explains its worst sign, if there is room behind it.
+fn chart_lines(
+    context: &ScreenContext<'_>,
+    chart: &TimeChart,
+    has_rule: bool,
+    columns: usize,
+) -> Vec<Line<'static>> {
+    let lines = chart.lines(context.symbols).into_iter();
+    let mut lines = Vec::from_iter(lines.map(|parts| line_of(context, parts)));
+    if has_rule {
+        return lines;
+    }
+
+    for (row, line) in chart.rows.chunks(1).zip(&mut lines[1..]) {
+        let worst = chart.unlabelled_signs(row, context.locale, context.symbols).pop();
+        let Some(sign) = worst.filter(|sign| sign.meaning != Meaning::Good) else { continue };
+        let gap = columns.saturating_sub(line.width() + width(&sign.text) + 1);
+        if gap >= 2 {
+            line.push_span(Span::styled(" ".repeat(gap) + &sign.text, context.style(sign.meaning)));
+        }
+    }
+    lines
 }
 
 /// The rows that the heading and all texts would fill.
@@ -246,7 +279,8 @@ impl Texts {
                 Paragraph { symbol: Some(Meaning::Good), ..plain(text, Meaning::Muted) }
             } else if status.problem_count() == 0 || row.is_finished_entry() {
                 // A problem's row says all about a failure that is still in effect.
-                plain(row.paragraph(scene), Meaning::Text)
+                let lead = format!("{} {}", row.label(scene), row.title(scene));
+                Paragraph { lead, ..plain(row.paragraph(scene), Meaning::Text) }
             } else if !has_table || !output.text.is_empty() {
                 plain(row.line(scene), Meaning::Muted)
             } else {
@@ -405,6 +439,9 @@ impl Paragraph {
                 text::put_at(buffer, place, (1, row), bar, context.style(Meaning::Accent));
             }
             text::put_at(buffer, place, (INDENT, row), words, self.style);
+        }
+        if rows[0].starts_with(&self.lead) {
+            text::put_at(buffer, place, (INDENT, 0), &self.lead, context.theme.strong());
         }
     }
 }

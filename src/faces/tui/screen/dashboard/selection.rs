@@ -2,7 +2,6 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Position, Rect};
-use ratatui::text::Line;
 
 use podlab_app::action::Action;
 use podlab_app::dashboard::scene::Scene;
@@ -11,6 +10,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_app::text::{cut, fit, squeeze, width};
 
+use super::{paint_side, rule};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::theme::Surface;
@@ -195,26 +195,15 @@ pub(super) fn paint_panel(
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    buffer.set_style(area, context.theme.surface(Surface::Story));
-    if !context.theme.has_tints() {
-        for row in 0..area.height {
-            text::put_at(
-                buffer,
-                area,
-                (0, row),
-                context.theme.pick("│", "|"),
-                context.style(Meaning::Frame),
-            );
-        }
-    }
+    paint_side(context, area, buffer);
     let inside = Rect { x: area.x + 2, width: area.width.saturating_sub(3), ..area };
     let columns = usize::from(inside.width);
     let row = |number: u16| Rect { y: inside.y + number, height: 1, ..inside }.intersection(inside);
     let short =
         |text: &str, meaning| context.line(cut(text, columns, context.theme.ellipsis()), meaning);
 
-    // A long name continues on the next row, in place of the last fact.
-    let name = podlab_app::text::folded(&name(scene), columns).into_iter();
+    // A second row of the name takes the place of the last fact.
+    let name = name_rows(&name(scene), columns).into_iter();
     let mut head = Vec::from_iter(name.map(|part| text::line(part, context.theme.strong())));
     head.extend(panel::facts(scene).iter().map(|fact| short(fact, Meaning::Muted)));
     text::put_lines(
@@ -258,13 +247,38 @@ pub(super) fn paint_panel(
     }
 
     let log = Rect { y: inside.y + y + 1, ..inside }.intersection(inside);
-    let lines = panel::log(scene, usize::from(log.height.saturating_sub(1)));
-    if !lines.is_empty() {
-        let heading = context.line(context.text("dashboard-log"), Meaning::Accent);
-        let lines: Vec<Line<'_>> = [heading]
-            .into_iter()
-            .chain(lines.iter().map(|line| short(line, Meaning::Muted)))
-            .collect();
-        text::put_lines(buffer, log, &lines);
+    paint_log(context, scene, log, buffer);
+}
+
+/// The end of the log. A long line continues indented, since its beginning is often only a time.
+fn paint_log(context: &ScreenContext<'_>, scene: &Scene<'_>, area: Rect, buffer: &mut Buffer) {
+    let (columns, room) = (usize::from(area.width), usize::from(area.height.saturating_sub(1)));
+    let mut rows = Vec::new();
+    for line in panel::log(scene, room) {
+        if width(&line) <= columns {
+            rows.push(line);
+            continue;
+        }
+        let mut parts = text::wrap(&line, columns.saturating_sub(2).max(1)).into_iter();
+        rows.extend(parts.next());
+        rows.extend(parts.map(|part| format!("  {part}")));
+    }
+    if rows.is_empty() {
+        return;
+    }
+
+    text::put(buffer, area, 0, &rule(context, &context.text("dashboard-log"), Vec::new(), columns));
+    for (number, row) in (1..).zip(&rows[rows.len().saturating_sub(room)..]) {
+        text::put_at(buffer, area, (0, number), row, context.style(Meaning::Muted));
+    }
+}
+
+/// A long name continues on the next row, if possible after a hyphen.
+fn name_rows(name: &str, columns: usize) -> Vec<String> {
+    let ends = name.match_indices('-').map(|(at, _)| at + 1);
+    let end = ends.filter(|end| *end <= columns && name.len() - end <= columns).max();
+    match end.filter(|_| name.len() > columns) {
+        Some(end) => vec![name[..end].to_owned(), name[end..].to_owned()],
+        None => podlab_app::text::folded(name, columns),
     }
 }

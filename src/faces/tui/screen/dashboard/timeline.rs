@@ -18,7 +18,7 @@ use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
 
-use super::{history, line_of, rule};
+use super::{chart_rule, history, line_of, rule};
 use crate::hit::HitAreas;
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, lab};
@@ -151,7 +151,8 @@ impl Screen for TimelineScreen {
         let chart =
             timeline::chart(&scene, &history, area.width.into(), share.saturating_sub(2).max(2));
         let drawn = chart.iter().flat_map(|chart| chart.lines(context.symbols));
-        let drawn = Vec::from_iter(drawn.map(|parts| line_of(context, parts)));
+        let heading = chart.iter().map(|chart| chart_rule(context, chart, area.width));
+        let drawn = Vec::from_iter(heading.chain(drawn.map(|parts| line_of(context, parts))));
         text::put_lines(buffer, area, &drawn);
 
         let columns = usize::from(area.width);

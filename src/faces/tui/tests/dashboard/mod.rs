@@ -1,9 +1,11 @@
 //! The dashboard, as a user drives it with keys and clicks.
 
 mod actions;
+mod chart;
 mod cluster;
 mod contrast;
 mod history;
+mod inspector;
 mod judge;
 mod keys;
 mod menu;

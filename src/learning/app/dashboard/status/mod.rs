@@ -113,16 +113,20 @@ impl Status {
     /// The index of the row about the selected object, or else of the worst.
     #[must_use]
     pub fn highlighted(&self, scene: &Scene<'_>) -> Option<usize> {
-        let owner = scene.selected.as_ref().and_then(|key| scene.workload(key)).map(|it| &it.id.0);
-        let is_selected =
-            |key: &ObjectKey| Some(key) == scene.selected.as_ref() || Some(key) == owner;
-
+        let is_selected = selection_test(scene);
         let rows = &self.rows
             [..if self.problem_count() > 0 { self.problem_count() } else { self.rows.len() }];
-        let own = rows.iter().position(|row| row.causes.iter().any(is_selected));
-        let affected = || rows.iter().position(|row| row.affected.iter().any(is_selected));
+        let own = rows.iter().position(|row| row.causes.iter().any(&is_selected));
+        let affected = || rows.iter().position(|row| row.affected.iter().any(&is_selected));
         let has_mistake = scene.active.view.lab.draft.mistake.is_some();
         own.or_else(affected).filter(|_| !has_mistake).or((!rows.is_empty()).then_some(0))
+    }
+
+    /// Whether any row is about the selected object or its workload.
+    #[must_use]
+    pub fn concerns_selection(&self, scene: &Scene<'_>) -> bool {
+        let mut keys = self.rows.iter().flat_map(|row| row.causes.iter().chain(&row.affected));
+        keys.any(selection_test(scene))
     }
 
     /// `Now`, or `Now: 3 problems`.
@@ -201,6 +205,13 @@ impl Severity {
             Self::Progress => Meaning::Busy,
         }
     }
+}
+
+/// Tests whether an object is the selected one, or its workload.
+fn selection_test(scene: &Scene<'_>) -> impl Fn(&ObjectKey) -> bool {
+    let selected = scene.selected.as_ref();
+    let owner = selected.and_then(|key| scene.workload(key)).map(|workload| &workload.id.0);
+    move |key| Some(key) == selected || Some(key) == owner
 }
 
 /// The edited file of an experiment does not load.

@@ -13,6 +13,9 @@ use crate::text::width;
 
 const NAME_COLUMNS: usize = 15;
 const WIDE_NAME_COLUMNS: usize = 20;
+/// Besides a workload's name: `deploy/`, and the hash and suffix of one of its Pods.
+const KIND_COLUMNS: usize = 7;
+const HASH_COLUMNS: usize = 17;
 const NOTE_COLUMNS: usize = 9;
 /// From this width on, names get more room.
 const WIDE: usize = 100;
@@ -29,31 +32,57 @@ pub struct LiveFrame<'a> {
     pub now: SimTime,
     /// Whether each row of requests ends with how many have failed since recording began.
     pub has_totals: bool,
+    /// Whether clients with the same results get a row each, if the lanes leave room.
+    pub lists_clients: bool,
+    /// The longest name of a workload. Unlike the lanes, it stays the same while the clock runs.
+    pub workload_columns: usize,
 }
 
 pub struct LiveLane {
     pub id: LaneId,
     /// Replaces the usual name.
     pub name: Option<String>,
+    /// If the name does not fit, the first of these that does.
+    pub shorter_names: Vec<String>,
     /// For a Pod that is terminating.
     pub grace_ends_at: Option<SimTime>,
+}
+
+impl LiveFrame<'_> {
+    fn name_columns(&self) -> usize {
+        let columns = self.frame.columns;
+        if columns >= WIDE {
+            (self.workload_columns + HASH_COLUMNS).clamp(WIDE_NAME_COLUMNS, columns / 4)
+        } else {
+            (self.workload_columns + KIND_COLUMNS).min(columns / 3).max(NAME_COLUMNS)
+        }
+    }
 }
 
 impl TimeChart {
     #[must_use]
     pub fn live(locale: &Locale, recording: &Recording, live: &LiveFrame<'_>) -> Self {
         let Frame { period, zero, marks, columns } = live.frame;
-        let name_columns = if columns >= WIDE { WIDE_NAME_COLUMNS } else { NAME_COLUMNS };
+        let name_columns = live.name_columns();
         let cells = columns.saturating_sub(name_columns + NOTE_COLUMNS + text::GAPS).max(CELLS_MIN);
         let scale = Scale::linear(period, cells);
         let past = period.within(Period {
             from: period.from,
             to: live.now + podlab_engine::SimDuration::from_micros(1),
         });
-        let painter =
-            Painter { locale, recording, scale: &scale, past, has_totals: live.has_totals };
+        let painter = Painter {
+            locale,
+            recording,
+            scale: &scale,
+            past,
+            has_totals: live.has_totals,
+            name_columns,
+        };
 
-        let requests = painter.requests(live.rows.saturating_sub(live.lanes.len().min(1)).max(1));
+        let request_rows = live.rows.saturating_sub(live.lanes.len().min(1)).max(1);
+        let lists_clients =
+            live.lists_clients && live.lanes.len() + recording.clients.len() <= live.rows;
+        let requests = painter.requests(request_rows, lists_clients);
         let lanes = live.lanes.iter().take(live.rows.saturating_sub(requests.len()));
         let rows = lanes.map(|lane| painter.lane(lane)).chain(requests).collect();
 
@@ -70,6 +99,7 @@ impl TimeChart {
             folds: Vec::new(),
             instants: (0..cells).map(|cell| scale.end_of(cell)).collect(),
             name_columns,
+            is_live: true,
         }
     }
 }
@@ -81,6 +111,7 @@ struct Painter<'a> {
     /// The part of the chart that has happened.
     past: Period,
     has_totals: bool,
+    name_columns: usize,
 }
 
 impl Painter<'_> {
@@ -88,6 +119,11 @@ impl Painter<'_> {
         let (mut row, mut cells) = self.row(&[lane.id]);
         if let Some(name) = &lane.name {
             row.name.clone_from(name);
+        }
+        for name in &lane.shorter_names {
+            if width(&row.name) > self.name_columns {
+                row.name.clone_from(name);
+            }
         }
 
         for line in self.recording.lines_in(self.past).iter().filter(|line| line.lane == lane.id) {
@@ -103,6 +139,10 @@ impl Painter<'_> {
             coming.for_each(|cell| {
                 *cell = Piece { cells: 1, look: Look::Waiting, label: label.clone() }
             });
+        }
+
+        for cell in cells.iter_mut().filter(|cell| cell.look == Look::Full) {
+            cell.label = format!("{} {}", cell.label, self.locale.text("lane-full"));
         }
 
         if matches!(self.recording[lane.id].subject, Subject::Claim(_)) {
@@ -140,7 +180,7 @@ impl Painter<'_> {
     }
 
     /// One row for all clients, unless their results differ and there is room for each.
-    fn requests(&self, rows_max: usize) -> Vec<Row> {
+    fn requests(&self, rows_max: usize, lists_clients: bool) -> Vec<Row> {
         let (name, clients) = (self.locale.text("lab-who-requests"), &self.recording.clients);
         if clients.is_empty() {
             let label = self.locale.text("dashboard-lane-no-clients");
@@ -162,9 +202,13 @@ impl Painter<'_> {
         let fare_alike = each.iter().all(|cells| {
             has_failed(cells) == has_failed(&each[0]) && fails_now(cells) == fails_now(&each[0])
         });
-        if !fare_alike && clients.len() <= rows_max {
+        if (lists_clients || !fare_alike) && (2..=rows_max).contains(&clients.len()) {
             let own = |(client, cells): (&Client, &Vec<Piece>)| {
-                row(format!("{name} {}", client.address), cells, std::slice::from_ref(client))
+                let mut own_name = format!("{name} {}", client.address);
+                if width(&own_name) > self.name_columns {
+                    own_name = client.address.to_string();
+                }
+                row(own_name, cells, std::slice::from_ref(client))
             };
             return clients.iter().zip(&each).map(own).collect();
         }

@@ -42,6 +42,9 @@ pub struct TimeChart {
     pub instants: Vec<SimTime>,
     #[serde(skip)]
     name_columns: usize,
+    /// A live chart may have no room for a legend, so it uses fewer signs.
+    #[serde(skip)]
+    is_live: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -160,6 +163,7 @@ impl TimeChart {
             folds: scale.folds(),
             instants: (0..cells).map(|cell| scale.end_of(cell)).collect(),
             name_columns,
+            is_live: false,
         })
     }
 

@@ -38,6 +38,44 @@ impl TimeChart {
         parts
     }
 
+    /// The signs of these rows that have no label to explain them, such as `═ stopping`.
+    #[must_use]
+    pub fn unlabelled_signs(
+        &self,
+        rows: &[Row],
+        locale: &Locale,
+        symbols: Symbols,
+    ) -> Vec<Sentence> {
+        let pieces = rows.iter().flat_map(|row| &row.pieces);
+        let is_bare =
+            |look| pieces.clone().any(|piece| piece.look == look && shown_label(piece).is_empty());
+        let keys = Self::keys(&[self], locale).into_iter().filter(|key| is_bare(key.look));
+        let explained = |key: Piece| {
+            Sentence::new(
+                format!("{} {}", self.sign(key.look, symbols), key.label),
+                key.look.meaning(),
+            )
+        };
+        keys.map(explained).collect()
+    }
+
+    fn sign(&self, look: Look, symbols: Symbols) -> &'static str {
+        sign(if self.is_live && look == Look::Full { Look::Ready } else { look }, symbols)
+    }
+
+    fn drawn(&self, piece: &Piece, follows_another: bool, symbols: Symbols) -> [Sentence; 3] {
+        let (sign, meaning) = (self.sign(piece.look, symbols), piece.look.meaning());
+        let is_steady = piece.look == Look::Steady;
+        let has_tick = is_steady && follows_another && !self.is_live;
+        let first = if has_tick { symbols.pick("├", "+") } else { sign };
+        let label = shown_label(piece);
+        [
+            Sentence::new(first.to_owned(), meaning),
+            Sentence::new(label.to_owned(), if is_steady { Meaning::Text } else { meaning }),
+            Sentence::new(sign.repeat(piece.cells - 1 - width(label)), meaning),
+        ]
+    }
+
     fn line(&self, row: &Row, symbols: Symbols) -> Vec<Sentence> {
         let ellipsis = symbols.ellipsis();
         let indent = if row.is_pod { "  " } else { "" };
@@ -55,7 +93,7 @@ impl TimeChart {
                 && index + 1 == row.pieces.len()
                 && row.note.is_empty();
             if !is_blank_end {
-                parts.extend(drawn(piece, index > 0, symbols));
+                parts.extend(self.drawn(piece, index > 0, symbols));
             }
         }
         if !row.note.is_empty() {
@@ -99,16 +137,8 @@ fn marks(marks: &[Label]) -> String {
     line
 }
 
-fn drawn(piece: &Piece, follows_another: bool, symbols: Symbols) -> [Sentence; 3] {
-    let (sign, meaning) = (sign(piece.look, symbols), piece.look.meaning());
-    let is_steady = piece.look == Look::Steady;
-    let first = if is_steady && follows_another { symbols.pick("├", "+") } else { sign };
-    let label = if width(&piece.label) < piece.cells { &*piece.label } else { "" };
-    [
-        Sentence::new(first.to_owned(), meaning),
-        Sentence::new(label.to_owned(), if is_steady { Meaning::Text } else { meaning }),
-        Sentence::new(sign.repeat(piece.cells - 1 - width(label)), meaning),
-    ]
+fn shown_label(piece: &Piece) -> &str {
+    if width(&piece.label) < piece.cells { &piece.label } else { "" }
 }
 
 fn sign(look: Look, symbols: Symbols) -> &'static str {
