@@ -226,6 +226,7 @@ dashboard-stopped-last-message = Nothing served its requests until a new Pod was
 ## The chart
 
 dashboard-lane-failed = { $count } failed
+dashboard-lane-other-requests = other requests
 dashboard-lane-no-clients = no client traffic
 dashboard-chart = Chart
 dashboard-lane-grace = grace period

@@ -207,6 +207,7 @@ dashboard-stopped-last-message = 在新的 Pod 就绪之前，没有 Pod 处理�
 
 
 dashboard-lane-failed = 失败 { $count }
+dashboard-lane-other-requests = 其他请求
 dashboard-lane-no-clients = 没有客户端发出请求
 dashboard-chart = 图表
 dashboard-lane-grace = 宽限期

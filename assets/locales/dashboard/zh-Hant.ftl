@@ -207,6 +207,7 @@ dashboard-stopped-last-message = 在新的 Pod 就緒之前，沒有 Pod 處理�
 
 
 dashboard-lane-failed = 失敗 { $count }
+dashboard-lane-other-requests = 其他請求
 dashboard-lane-no-clients = 沒有用戶端送出請求
 dashboard-chart = 圖表
 dashboard-lane-grace = 寬限期

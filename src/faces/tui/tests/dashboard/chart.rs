@@ -3,16 +3,22 @@
 use podlab_app::dashboard::chart;
 use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::status::Status;
+use podlab_app::lab::time_chart::{Look, Row, TimeChart};
+use podlab_scenario::load;
+use podlab_session::Session;
 
 use super::{BOOKSHOP, LAB, Learner, open};
 use crate::tests::{LARGE, SMALL};
 
 impl Learner {
-    fn lane_names(&self, columns: usize, rows: usize) -> Vec<String> {
-        let chart = self.scene(|scene| {
+    fn chart(&self, columns: usize, rows: usize) -> TimeChart {
+        self.scene(|scene| {
             chart::of(scene, &Status::of(scene), &History::of(scene), columns, rows).unwrap()
-        });
-        chart.rows.into_iter().map(|row| row.name).collect()
+        })
+    }
+
+    fn lane_names(&self, columns: usize, rows: usize) -> Vec<String> {
+        self.chart(columns, rows).rows.into_iter().map(|row| row.name).collect()
     }
 }
 
@@ -73,4 +79,27 @@ fn a_tall_chart_adds_the_earlier_action_and_each_client() {
     let tall = user.lane_names(120, 14);
     let clients = tall.iter().filter(|name| name.starts_with("requests")).count();
     assert!(tall.contains(&deleted) && clients == 2, "{tall:?}");
+}
+
+#[test]
+fn clients_without_a_failed_request_share_a_lane() {
+    let loads =
+        ["/", "/index.html", "/?page=2", "/?page=3"].iter().enumerate().map(|(number, path)| {
+            let port = if number == 0 { 81 } else { 80 };
+            format!(
+                "{{name: c{number}, rate: 2, target: 'http://storefront.default:{port}{path}'}}"
+            )
+        });
+    let spec = format!("spec:\n  load: [{}]\n", Vec::from_iter(loads).join(", "));
+    let text = include_str!("bookshop.yaml").replacen("spec:\n", &spec, 1);
+    let session = Session::open(load("clients.yaml", &text).unwrap().into(), 1).unwrap();
+    let mut user = open(&session, LARGE);
+    user.pass(15);
+
+    let chart = user.chart(120, 8);
+    let count = |look| {
+        let has_look = |row: &&Row| row.pieces.iter().any(|piece| piece.look == look);
+        chart.rows.iter().filter(has_look).count()
+    };
+    assert_eq!((count(Look::Served), count(Look::Failed)), (1, 1), "{}", user.screen());
 }

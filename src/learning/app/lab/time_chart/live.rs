@@ -114,6 +114,23 @@ struct Painter<'a> {
     name_columns: usize,
 }
 
+/// What became of one client's requests.
+struct Requests<'a> {
+    client: &'a Client,
+    cells: Vec<Piece>,
+}
+
+impl Requests<'_> {
+    fn has_failed(&self) -> bool {
+        self.cells.iter().any(|cell| cell.look > Look::Served)
+    }
+
+    fn fails_before(&self, cell: usize) -> bool {
+        let mut latest = self.cells.iter().take(cell).rev().take(RECENT_CELLS);
+        latest.any(|cell| cell.look > Look::Served)
+    }
+}
+
 impl Painter<'_> {
     fn lane(&self, lane: &LiveLane) -> Row {
         let (mut row, mut cells) = self.row(&[lane.id]);
@@ -179,7 +196,7 @@ impl Painter<'_> {
         }
     }
 
-    /// One row for all clients, unless their results differ and there is room for each.
+    /// One row for all clients, unless their results differ and there is room for each that failed.
     fn requests(&self, rows_max: usize, lists_clients: bool) -> Vec<Row> {
         let (name, clients) = (self.locale.text("lab-who-requests"), &self.recording.clients);
         if clients.is_empty() {
@@ -188,51 +205,55 @@ impl Painter<'_> {
             return vec![Row { pieces, ..Row::named(name) }];
         }
 
-        let each = Vec::from_iter(clients.iter().map(|client| self.cells_of(client)));
-        let row = |name, cells: &[Piece], clients: &[Client]| Row {
-            pieces: joined(cells, self.present()),
-            note: self.total(clients),
-            ..Row::named(name)
+        let each = Vec::from_iter(
+            clients.iter().map(|client| Requests { client, cells: self.cells_of(client) }),
+        );
+        let all = Vec::from_iter(&each);
+        let result = |requests: &Requests<'_>| {
+            (requests.has_failed(), requests.fails_before(self.present()))
         };
-        let has_failed = |cells: &Vec<Piece>| cells.iter().any(|cell| cell.look > Look::Served);
-        let fails_now = |cells: &Vec<Piece>| {
-            let mut latest = cells.iter().take(self.present()).rev().take(RECENT_CELLS);
-            latest.any(|cell| cell.look > Look::Served)
-        };
-        let fare_alike = each.iter().all(|cells| {
-            has_failed(cells) == has_failed(&each[0]) && fails_now(cells) == fails_now(&each[0])
-        });
-        if (lists_clients || !fare_alike) && (2..=rows_max).contains(&clients.len()) {
-            let own = |(client, cells): (&Client, &Vec<Piece>)| {
-                let mut own_name = format!("{name} {}", client.address);
-                if width(&own_name) > self.name_columns {
-                    own_name = client.address.to_string();
-                }
-                row(own_name, cells, std::slice::from_ref(client))
-            };
-            return clients.iter().zip(&each).map(own).collect();
+        let fare_alike = each.iter().all(|requests| result(requests) == result(&each[0]));
+
+        let (mut listed, mut others): (Vec<_>, Vec<_>) =
+            each.iter().partition(|requests| lists_clients || requests.has_failed());
+        if others.len() == 1 {
+            (listed, others) = (all.clone(), Vec::new());
+        }
+        let count = listed.len() + usize::from(!others.is_empty());
+        if fare_alike && !lists_clients || !(2..=rows_max).contains(&count) {
+            return vec![self.merged(name, &all)];
         }
 
-        let merged = (0..self.scale.cells).map(|cell| {
-            let worst = each
-                .iter()
-                .map(|cells| &cells[cell])
-                .max_by_key(|piece| piece.look)
-                .expect("there is a client");
-            let is_partial = worst.look == Look::Failed
-                && each.iter().any(|cells| cells[cell].look != Look::Failed);
-            if is_partial {
+        let long_name = |client: &Client| format!("{name} {}", client.address);
+        let has_room = listed.iter().all(|own| width(&long_name(own.client)) <= self.name_columns);
+        let mut rows = Vec::from_iter(listed.into_iter().map(|own| {
+            let name =
+                if has_room { long_name(own.client) } else { own.client.address.to_string() };
+            self.merged(name, &[own])
+        }));
+        if !others.is_empty() {
+            rows.push(self.merged(self.locale.text("dashboard-lane-other-requests"), &others));
+        }
+        rows
+    }
+
+    fn merged(&self, name: String, each: &[&Requests<'_>]) -> Row {
+        let cells = (0..self.scale.cells).map(|cell| {
+            let mut pieces = each.iter().map(|requests| &requests.cells[cell]);
+            let worst = pieces.clone().max_by_key(|piece| piece.look).expect("there is a client");
+            if worst.look == Look::Failed && pieces.any(|piece| piece.look != Look::Failed) {
                 Piece { cells: 1, look: Look::SomeLost, label: String::new() }
             } else {
                 worst.clone()
             }
         });
-        vec![row(name.clone(), &Vec::from_iter(merged), clients)]
+        let pieces = joined(&Vec::from_iter(cells), self.present());
+        Row { pieces, note: self.total(each), ..Row::named(name) }
     }
 
-    fn total(&self, clients: &[Client]) -> String {
+    fn total(&self, each: &[&Requests<'_>]) -> String {
         let whole = Period { from: self.recording.from, to: self.past.to };
-        let lost: u64 = clients.iter().map(|client| client.requests_in(whole).lost).sum();
+        let lost: u64 = each.iter().map(|own| own.client.requests_in(whole).lost).sum();
         if !self.has_totals || lost == 0 {
             return String::new();
         }
