@@ -91,6 +91,9 @@ test("a lesson is found and solved with the keyboard alone, and the tab key reac
       }
     };
     await page.goto(url);
+    await tabTo(page.getByRole("button", { name: "Course", exact: true }).first());
+    await press("Enter");
+    await page.locator("#course:focus").waitFor();
     await tabTo(page.getByRole("searchbox"));
     await page.keyboard.type("pending idle");
     await page.getByRole("link", { name: "Run your first Pod" }).waitFor({ state: "hidden" });
@@ -365,12 +368,12 @@ test("home offers the lab, the scenarios and the course without scrolling, and t
 test("an experiment shows its programme, and an earlier account opens with a click", () =>
   visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, picture }) => {
     await page.goto(`${url}#broken-service`);
-    await page.locator(".lab-row.coming", { hasText: "A Service has the wrong port" }).waitFor();
+    await page.locator(".lab-row.coming", { hasText: "web: wrong port" }).waitFor();
     await picture("programme-start");
 
     const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong port" });
-    while (!(await second.isVisible())) await click("skip to what happens next");
-    await sees("now sends requests to port 9999");
+    while (!(await second.isVisible())) await click(/skip to what happens next|run this step/);
+    await sees("the Service's targetPort is 9999");
     await picture("programme");
 
     await page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong selector" }).click();
@@ -394,7 +397,11 @@ test("an experiment is opened from home, changed, run again, saved and passed on
     await picture("experiment-end");
 
     await click(/^edit/);
-    await page.locator(".cm-line", { hasText: "replicas: 1" }).first().click();
+    // The editor has only the lines that are in sight.
+    const replicas = page.locator(".cm-line", { hasText: "replicas: 1" }).first();
+    await page.locator(".cm-line").first().click();
+    while (!(await replicas.isVisible())) await press("PageDown");
+    await replicas.click();
     await press("End", "Backspace", "3", "Control+Enter");
     await click("Close the editor");
     await sees("the last run");
