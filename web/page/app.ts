@@ -12,6 +12,7 @@ import { load, loadAll, onStoredByOtherTab, setAside, store } from "./site/stora
 import {
   apply,
   hasUnsavedText,
+  isSilent,
   lesson,
   lessonLanguage,
   messageOf,
@@ -21,6 +22,7 @@ import {
   replace,
   view,
   waiting,
+  warnsOfSafari,
 } from "./state.ts";
 import { language, text } from "./texts.ts";
 
@@ -62,10 +64,14 @@ let lastResize: Command | null = null;
 /** Sends a request at once, even while the module is being started. */
 export const send = (request: Request) => simulation.send(request);
 
-/** Sends a request of the learner's, who may be faster than the download. */
-export async function ask(request: Request) {
+/** For a learner who is faster than the download, which is shown meanwhile. */
+export function whenStarted() {
   awaitDownload();
-  await started;
+  return started;
+}
+
+export async function ask(request: Request) {
+  await whenStarted();
   return send(request);
 }
 
@@ -87,6 +93,17 @@ function onDownload(percent: number) {
 function onSlow() {
   waiting.value ??= { isForDownload: false };
 }
+
+function onSilent() {
+  isSilent.value = true;
+}
+
+export function keepWaiting() {
+  isSilent.value = false;
+  simulation.keepWaiting();
+}
+
+export const stopSimulation = () => simulation.stop();
 
 function keep(key: string, value: string | null) {
   if (store(key, value) || hasWarnedOfStorage) return;
@@ -110,12 +127,13 @@ function warnOfSafari() {
   const isWebKit = navigator.vendor === "Apple Computer, Inc.";
   if (!isWebKit || isClass || matchMedia("(display-mode: standalone)").matches || load("safari-warning")) return;
   store("safari-warning", "shown");
-  notify(text("safariForgets"));
+  warnsOfSafari.value = true;
 }
 
 function onResponse(request: Request, response: Response) {
   const previous = last;
   last = response;
+  isSilent.value = false;
   show(request, response);
 
   if (response.progress) keep("progress", response.progress);
@@ -180,8 +198,7 @@ export function goHome() {
 
 async function onAddressChanged() {
   if (!location.hash) return goHome();
-  awaitDownload();
-  await started;
+  await whenStarted();
   // The start may have followed this very address meanwhile.
   if (last?.isViewing || location.hash !== `#${encodeURIComponent(last?.lesson ?? "")}`) followAddress();
 }
@@ -196,8 +213,7 @@ export async function open(request: Request) {
 
 /** The same for a file of the learner's. */
 export async function openOwn(request: Request) {
-  awaitDownload();
-  await started;
+  await whenStarted();
   waiting.value = { percent: 0, isForDownload: false };
   return open(request);
 }
@@ -259,7 +275,7 @@ function onDownloaded() {
 async function startSimulation() {
   last = null;
   opening = null;
-  simulation = new Simulation({ onDownload, onDownloaded, onSlow, onResponse, onCrash });
+  simulation = new Simulation({ onDownload, onDownloaded, onSlow, onSilent, onResponse, onCrash });
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
   tellTime();
@@ -277,6 +293,8 @@ async function enterClass(request: Request) {
 }
 
 async function onCrash(kind: CrashKind, detail: string) {
+  isSilent.value = false;
+
   // The open lesson is not to blame for a file that was dropped on it, nor the teacher's app for a seat.
   const isTeacher = isClass && classroom.isTeacher();
   const isOfFile = opening === "openFile" || opening === "openFolder" || opening === "viewAttempt";
@@ -323,8 +341,7 @@ async function connectView() {
 
 export async function chooseView(chosen: typeof view.value) {
   store("view", chosen);
-  awaitDownload();
-  await started;
+  await whenStarted();
   view.value = chosen;
   await connectView();
 }

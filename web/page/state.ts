@@ -36,6 +36,10 @@ export const hasUnsavedText = signal(false);
 export const view = signal<"page" | "terminal">("page");
 /** A message of the page itself, which stays until it is closed. */
 export const notice = signal<{ text: string; link?: string } | null>(null);
+/** Whether the learner is asked what to do about a simulation that does not respond. */
+export const isSilent = signal(false);
+/** Whether the learner is warned that Safari deletes their progress. */
+export const warnsOfSafari = signal(false);
 /** While the learner waits for the download of the module or for a replay: how far that is, if that is known. */
 export const waiting = signal<{ percent?: number; isForDownload: boolean } | null>(null);
 

@@ -267,10 +267,17 @@ const TEXTS = {
     "模拟的内存用完了；上限是 1 GB。",
   ],
   timeout: [
-    "The simulation did not respond for 20 seconds and was stopped. The scenario may be too large, or may never end.",
-    "模擬 20 秒沒有回應，已被停止。情境可能太大，或永遠不會結束。",
-    "模拟 20 秒没有响应，已被停止。场景可能太大，或永远不会结束。",
+    "The simulation did not respond and was stopped. The scenario may be too large, or may never end.",
+    "模擬沒有回應，已被停止。情境可能太大，或永遠不會結束。",
+    "模拟没有响应，已被停止。场景可能太大，或永远不会结束。",
   ],
+  silent: [
+    "The simulation is not responding. Your computer may be busy, or the scenario may be too large.",
+    "模擬沒有回應。可能是電腦太忙，或情境太大。",
+    "模拟没有响应。可能是电脑太忙，或场景太大。",
+  ],
+  keepWaiting: ["Keep waiting", "繼續等待", "继续等待"],
+  stopSimulation: ["Stop it", "停止模擬", "停止模拟"],
   editor: ["Editor", "編輯器", "编辑器"],
   editorInput: [
     "Text of {}. Tab indents; press Escape and then Tab to leave.",

@@ -366,11 +366,16 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
     assert.equal(await page.locator("#story img, a[href^=javascript]").count(), 0);
 
     await drop("endless.yaml", scenario("settle: 168h\n  cluster: {nodes: 1000}\n  steps: [{say: Never}]"));
-    const notice = page.locator("#notice").filter({ hasText: /did not respond for 20 seconds|ran out of memory/, visible: true });
-    for (let seconds = 0; !(await notice.isVisible()); seconds++) {
-      assert.ok(seconds < 60, "the page waits for ever");
-      await page.clock.runFor(1000);
+    const notice = page.locator("#notice").filter({ hasText: /did not respond and was stopped|ran out of memory/, visible: true });
+    for (const answer of ["Keep waiting", "Stop it"]) {
+      const button = page.locator("#silence").getByRole("button", { name: answer });
+      for (let seconds = 0; !(await button.or(notice).isVisible()); seconds++) {
+        assert.ok(seconds < 60, "the page waits for ever");
+        await page.clock.runFor(1000);
+      }
+      if (await button.isVisible()) await button.click();
     }
+    await notice.waitFor();
     await page.locator("#loading").waitFor({ state: "hidden" });
     await sees("Hello <img");
 
@@ -446,8 +451,38 @@ test("a start that fails says why, a system without a locale is English, and Saf
     await page.goto(url);
     await click("Run your first Pod");
     await sees("Safari deletes your progress after seven days");
+    const [warning, panes] = await Promise.all([".storage-warning", ".lesson main"].map((it) => page.locator(it).boundingBox()));
+    assert.ok(warning.y + warning.height <= panes.y, "the warning covers nothing");
 
     await page.evaluate(() => sessionStorage.setItem("old", "yes"));
     await page.reload();
     await sees("It needs Safari 17, Firefox 125 or Chrome 114");
+  }));
+
+test("a click on home is carried out when the module arrives, even if the last lesson is being resumed", () =>
+  visit({ serviceWorkers: "block", reducedMotion: "reduce" }, async ({ page, faults, url, sees, click }) => {
+    const holdBack = (name) => {
+      const waiting = [];
+      faults.set(name, (response) => waiting.push(response));
+      return () => {
+        faults.delete(name);
+        for (const response of waiting) response.writeHead(307, { Location: name }).end();
+      };
+    };
+
+    let release = holdBack("worker.js");
+    await page.goto(url);
+    await click("Scenarios");
+    release();
+    await page.waitForFunction(() => Math.abs(document.querySelector("#scenarios")?.getBoundingClientRect().top) < 100);
+
+    await page.goto(`${url}#first-pod@5m`);
+    await sees("step 1 of 6");
+    await page.goto("about:blank");
+    release = holdBack("lessons.json");
+    await page.goto(url);
+    await page.getByRole("link", { name: "Lab", exact: true }).click();
+    release();
+    await sees("Everything is healthy");
+    assert.equal(new URL(page.url()).hash, "#lab");
   }));

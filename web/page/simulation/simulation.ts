@@ -1,4 +1,4 @@
-// The page's end of the worker: sends requests, lets time pass, and notices when the module has crashed or hangs.
+// The page's end of the worker: sends requests, lets time pass, and notices when the module has crashed or is silent.
 
 import type { Request, Response } from "../protocol.ts";
 
@@ -20,6 +20,8 @@ interface Listener {
   onDownload(percent: number): void;
   onDownloaded(): void;
   onSlow(): void;
+  /** The module may hang, or the machine may only be busy. The next response ends the silence. */
+  onSilent(): void;
   onResponse(request: Request, response: Response): void;
   onCrash(kind: CrashKind, detail: string): void;
 }
@@ -44,7 +46,7 @@ export class Simulation {
     // Counts seconds instead of reading the clock, which goes on while a laptop sleeps.
     this.#watchdog = setInterval(() => {
       const isWorking = this.#isReady && this.#queue.length > 0;
-      if (isWorking && ++this.#silentSeconds > SILENT_SECONDS_MAX) this.#crash("timeout", "");
+      if (isWorking && ++this.#silentSeconds % SILENT_SECONDS_MAX === 0) listener.onSilent();
     }, 1000);
   }
 
@@ -54,6 +56,16 @@ export class Simulation {
     return new Promise<Response>((resolve) => {
       if (this.#queue.push({ request, resolve }) === 1) this.#postFirst();
     });
+  }
+
+  /** Gives up on a module that is silent. */
+  stop() {
+    this.#crash("timeout", "");
+  }
+
+  /** The next silence is counted from now. */
+  keepWaiting() {
+    this.#silentSeconds = 0;
   }
 
   #postFirst() {

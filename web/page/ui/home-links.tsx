@@ -1,7 +1,7 @@
 // The links of home: to a scenario, and to a section of the page.
 
 import type { ComponentChildren } from "preact";
-import { perform } from "../app.ts";
+import { perform, whenStarted } from "../app.ts";
 import type { Command } from "../protocol.ts";
 
 /** The address names the lesson, so that a link can be copied or opened in another tab. */
@@ -28,10 +28,22 @@ export function LessonLink({
   );
 }
 
+async function jump(id: string) {
+  // The sections come from the module, which may still be on its way.
+  if (!document.getElementById(id)) {
+    await whenStarted();
+    await new Promise(requestAnimationFrame);
+  }
+
+  const heading = document.getElementById(id);
+  heading?.focus({ preventScroll: true });
+  heading?.scrollIntoView();
+}
+
 /** An anchor would be taken for the name of a lesson. */
 export function Jump({ to, children }: { to: string; children: ComponentChildren }) {
   return (
-    <button type="button" class="link" onClick={() => document.getElementById(to)?.focus()}>
+    <button type="button" class="link" onClick={() => jump(to)}>
       {children}
     </button>
   );

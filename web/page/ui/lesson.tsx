@@ -15,6 +15,7 @@ import { Edge } from "./edge.tsx";
 import { Icon, Logo } from "./icon.tsx";
 import { Markup } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
+import { SafariWarning } from "./safari-warning.tsx";
 import { Shell } from "./shell.tsx";
 import { Side } from "./side.tsx";
 import { TimeBar } from "./time-bar.tsx";
@@ -41,6 +42,7 @@ export function Lesson() {
         </button>
       </Header>
       <ClassBar />
+      <SafariWarning />
       <main>
         <div class="telling">
           <Story story={parts.story.value} />

@@ -3,9 +3,9 @@
 import isClass from "site:class-mode.js";
 import { computed } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
-import { chooseView, perform } from "../app.ts";
+import { chooseView, keepWaiting, perform, stopSimulation } from "../app.ts";
 import { joinForm } from "../site/class.ts";
-import { lesson, notice, parts, view, waiting } from "../state.ts";
+import { isSilent, lesson, notice, parts, view, waiting } from "../state.ts";
 import { text } from "../texts.ts";
 import { focusShell, MEANING_ICONS } from "./action.tsx";
 import { JoinForm, Opening } from "./class.tsx";
@@ -17,6 +17,7 @@ import { Lesson } from "./lesson.tsx";
 import { Copy } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
 import { Presenter } from "./presenter.tsx";
+import { SafariWarning } from "./safari-warning.tsx";
 
 const hasDesk = computed(() => parts.desk.value !== null);
 const isPresenting = computed(() => Boolean(parts.class.value?.blackboard.presentation));
@@ -31,6 +32,7 @@ export function Page() {
       {!isTerminal && <Dialog />}
       <div class="overlays">
         {!isOpeningClass && <Progress />}
+        <Silence />
         <Notice />
         <div role="status">{!isTerminal && <Message />}</div>
       </div>
@@ -68,6 +70,7 @@ function TerminalFrame({ isShown }: { isShown: boolean }) {
           <Menu />
         </header>
       )}
+      {isShown && <SafariWarning />}
       <main id="terminal" />
     </div>
   );
@@ -81,6 +84,21 @@ function Progress() {
       {text(isForDownload && (percent ?? 0) < 100 ? "downloading" : "loading")}
       <progress key={percent === undefined} max={100} value={percent} />
     </label>
+  );
+}
+
+function Silence() {
+  if (!isSilent.value) return null;
+  return (
+    <div id="silence" class="toast">
+      <p role="alert">{text("silent")}</p>
+      <button type="button" class="button main" onClick={keepWaiting}>
+        {text("keepWaiting")}
+      </button>
+      <button type="button" class="button" onClick={stopSimulation}>
+        {text("stopSimulation")}
+      </button>
+    </div>
   );
 }
 

@@ -141,6 +141,11 @@ impl Page {
     pub fn execute(&mut self, app: &mut App, command: Command) {
         app.ui.preview.note_input(true);
         app.ui.is_dirty = true;
+        // Home can be clicked just before the replay of the last lesson begins.
+        if matches!(command, Command::Play { .. }) && app.ui.loading.is_some() {
+            app.cancel_loading();
+        }
+
         match command {
             Command::Search { words } => words.trim().clone_into(&mut self.search),
             // A replay takes no input, but the page may change its size meanwhile.
