@@ -522,6 +522,7 @@ export type Lanes = {
   keys: LanePiece[];
   listing: string[];
   table: ResultTable | null;
+  variants: ResultTable | null;
 };
 
 export type LessonFile = {

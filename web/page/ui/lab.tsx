@@ -13,6 +13,16 @@ type Block<Kind> = Extract<LabBlock, { kind: Kind }>;
 /** A row of the history, or a failure of a challenge. */
 const isEntry = (look: RowLook) => look === "coming" || look === "begun" || look === "ended" || look === "survived";
 
+/** The number, the time and the rest of an entry's title, as in `#2 0:20 packer: delete`. A check or a look has no number. */
+const ENTRY_TITLE = /^(#\d+)? ?(\d+(?::\d\d)+) (.*)$/s;
+
+/** The result of an entry continues until the next numbered row, or the next one that is still to come. */
+function endsResult(block: LabBlock | undefined) {
+  if (block?.kind !== "row") return block === undefined;
+  const [isTimed, number] = ENTRY_TITLE.exec(block.title) ?? [];
+  return block.look === "coming" || !isTimed || number !== undefined;
+}
+
 export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extract<Node, { kind: "lab" }> }) {
   const element = useRef<HTMLDivElement>(null);
   const chosen = blocks.findIndex((block) => "isChosen" in block && block.isChosen);
@@ -23,11 +33,13 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
     const isChange = (block?: LabBlock) => block?.kind === "manifest" || block?.kind === "commands";
     // A sentence may stand between a protection and its change.
     let last = chosen < 0 ? blocks.length - 1 : chosen + 1 + blocks.slice(chosen + 1, chosen + 3).findIndex(isChange);
-    // The result of an entry continues until the next row.
     const row = blocks[chosen];
     if (row?.kind === "row" && isEntry(row.look)) {
-      while (last + 1 < blocks.length && blocks[last + 1]?.kind !== "row") last += 1;
+      while (!endsResult(blocks[last + 1])) last += 1;
     }
+    // A scenario is read from its beginning.
+    if (chosen < 0 && blocks.some((block) => block.kind === "row" && block.look === "coming")) last = 0;
+
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
@@ -133,6 +145,7 @@ function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"ro
   const opens = !isEntry(look) && (isChosen || isHeading || look === "account");
   const isGood = look === "repair" || look === "survived";
   const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry(look) ? "bolt" : "back";
+  const [, number, clock, words = title] = (isEntry(look) && ENTRY_TITLE.exec(title)) || [];
   return (
     <button
       type="button"
@@ -142,8 +155,14 @@ function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"ro
       aria-expanded={isHeading ? look === "unfolded" : undefined}
       onClick={(event) => act({ do: "storyRow", index, opens }, event)}
     >
-      <Icon name={icon} />
-      <span>{title}</span> <small>{detail}</small>
+      {clock ? (
+        <>
+          <b>{number}</b> <time>{clock}</time>{" "}
+        </>
+      ) : (
+        <Icon name={icon} />
+      )}
+      <span title={clock && words}>{words}</span> <small>{detail}</small>
     </button>
   );
 }
@@ -171,7 +190,7 @@ function Bar({ row: { index, bar, isChosen } }: { row: Block<"bar"> }) {
   const contents = (
     <>
       <span>{bar.title}</span> <b>{bar.figure}</b>
-      <i style={{ width: `${bar.percent}%` }} />
+      {(bar.figure || bar.percent > 0) && <i style={{ width: `${bar.percent}%` }} />}
       {bar.note && <small>{bar.note}</small>}
     </>
   );

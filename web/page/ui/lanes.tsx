@@ -1,7 +1,7 @@
 // All lanes of a recording on one time axis, and its tables. They share their styles with a saved report.
 
 import { perform } from "../app.ts";
-import type { Lanes, ResultTable, Sentence, TimeChart, View } from "../protocol.ts";
+import type { AxisLabel, Lanes, ResultTable, Sentence, TimeChart, View } from "../protocol.ts";
 import { text } from "../texts.ts";
 import { Tabs } from "./action.tsx";
 import { withCode } from "./runs.tsx";
@@ -18,6 +18,7 @@ export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) 
         {lanes.comparison && <Table {...lanes.comparison} />}
         {lanes.chart && <Chart chart={lanes.chart} cursor={lanes.cursor} keys={lanes.keys} onLook={look} />}
         {lanes.table && <Table {...lanes.table} />}
+        {lanes.variants && <Table {...lanes.variants} />}
         <p>{lanes.ending.map(sentence)}</p>
         {lanes.listing.length > 0 && <pre tabIndex={0}>{lanes.listing.join("\n")}</pre>}
       </div>
@@ -26,6 +27,25 @@ export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) 
 }
 
 const sentence = ({ text, meaning }: Sentence) => <span class={meaning}>{withCode(text)} </span>;
+
+/** The width of a label such as `#2` in the chart below the status. */
+const MARK_CELLS = 6;
+
+/** A mark that would cover the label of an earlier one keeps only its line, and that label becomes a range: `#1–#3`. */
+function joinClose(marks: AxisLabel[], cells: number) {
+  const groups: AxisLabel[][] = [];
+  for (const mark of marks) {
+    const group = groups.at(-1) ?? [];
+    const [first] = group;
+    if (first && mark.cell - first.cell < cells * Math.min(group.length, 2)) group.push(mark);
+    else groups.push([mark]);
+  }
+
+  return groups.flatMap((group) => {
+    const label = [group[0], group.slice(1).at(-1)].flatMap((mark) => mark?.text ?? []).join("–");
+    return group.map(({ cell }, index) => ({ cell, text: index === 0 ? label : "" }));
+  });
+}
 
 interface ChartProps {
   chart: TimeChart;
@@ -44,7 +64,7 @@ export function Chart({ chart, cursor = null, keys, onLook }: ChartProps) {
   return (
     <figure class="lanes" style={{ "--cells": chart.cells, "--rows": chart.rows.length }}>
       <div class="lane-marks">
-        {chart.marks.map(({ cell, text }) => (
+        {joinClose(chart.marks, onLook ? 0 : MARK_CELLS).map(({ cell, text }) => (
           <b style={{ "--at": cell }}>{text}</b>
         ))}
         {cursor !== null && <b style={{ "--at": cursor + 0.5 }}>▼</b>}

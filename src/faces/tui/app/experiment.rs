@@ -136,6 +136,8 @@ fn show_chart(ui: &mut Ui) {
     if ui.preferences.keyboard == Keyboard::Shell && !ui.is_plain && !super::dashboard::is_shown(ui)
     {
         ui.show(View::Load);
+        // This starts the variants. Time has stopped, so nothing else would.
+        super::dashboard::settle(ui);
         shell::open(ui);
     }
 }

@@ -131,19 +131,24 @@ impl Bar {
             comparison.scale().effect_on_size(it) == Effect::Same
                 && !comparison.scale().ends_loss(it)
         };
-        if effect == Some(Effect::Same) && own.is_some_and(is_same_size) {
-            return Self::without_figure(title, locale.text("lab-no-difference"));
-        }
 
         let outcomes = own.unwrap_or(comparison.scale().reference);
         let (range, typical) =
             (comparison.scale().range(outcomes), comparison.scale().typical(outcomes));
         let longest =
             comparison.rows().map(|it| comparison.scale().range(it).most).fold(1, u64::max);
+        let percent = (range.most * 100).div_ceil(longest).try_into().expect("none is longer");
+        if effect == Some(Effect::Same) && own.is_some_and(is_same_size) {
+            return Self {
+                percent,
+                ..Self::without_figure(title, locale.text("lab-no-difference"))
+            };
+        }
+
         Self {
             title,
             figure: figure(locale, comparison.scale().cost, range, &typical),
-            percent: (range.most * 100).div_ceil(longest).try_into().expect("none is longer"),
+            percent,
             note: note(locale, comparison, &typical, alternative.map(|it| &it.protection)),
             meaning: match effect {
                 Some(Effect::Better) => Meaning::Good,
@@ -153,9 +158,12 @@ impl Bar {
         }
     }
 
-    /// Its length where the longest has this many columns.
+    /// Its length where the longest has this many columns. In text, a row without a figure has only its note.
     #[must_use]
     pub fn columns(&self, longest: usize) -> usize {
+        if self.figure.is_empty() {
+            return 0;
+        }
         (usize::from(self.percent) * longest).div_ceil(100)
     }
 }

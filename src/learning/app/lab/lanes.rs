@@ -21,13 +21,15 @@ use crate::symbols::Meaning;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
 pub struct Lanes {
     pub headline: Vec<Sentence>,
-    /// The variants and suggestions, or the run before the last edit beside this one.
+    /// The run before the last edit beside this one.
     pub comparison: Option<Table>,
     pub chart: Option<TimeChart>,
     /// The cell of the instant that is looked at.
     pub cursor: Option<usize>,
     pub keys: Vec<Piece>,
     pub table: Option<Table>,
+    /// The variants and suggestions. In a terminal, they take the place of `comparison`.
+    pub variants: Option<Table>,
     pub ending: Vec<Sentence>,
     /// The suggestions that have helped, as YAML.
     pub listing: Vec<String>,
@@ -117,7 +119,8 @@ impl Lanes {
         ending.extend(notes);
         Self {
             headline,
-            comparison: variants.or(comparison),
+            comparison,
+            variants,
             chart,
             table: closing::table(programme, locale),
             ending,

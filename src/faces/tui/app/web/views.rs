@@ -8,6 +8,8 @@ use serde::Serialize;
 use podlab_app::action;
 use podlab_app::class::{ClassLink, Role};
 use podlab_app::context::Context;
+use podlab_app::dashboard::ending::{self, Sequel};
+use podlab_app::dashboard::scene::Scene;
 use podlab_app::guidance::{assessment, secrets, tabs};
 use podlab_app::picture::figure::Figure;
 use podlab_app::picture::scene;
@@ -83,7 +85,21 @@ fn opened(ui: &Ui, back: &str) -> Option<Document> {
     let is_story = ui.stack.screens()[depth].name() == ScreenName::Account
         && ui.active.as_ref().is_some_and(|active| active.view().lab.programme().is_some());
     document.back = (!is_story).then(|| Button::new(ui.locale.text(back), Command::BackToStory));
+    if is_story && let Some(Node::Lab { buttons, details, .. }) = document.nodes.first_mut() {
+        // The details are the narration, whose own button comes first.
+        buttons.extend(lesson_of_ending(ui).filter(|_| details.is_empty()));
+    }
     Some(document)
+}
+
+/// The lesson on the subject of a scenario that has ended.
+fn lesson_of_ending(ui: &Ui) -> Option<Button> {
+    let context = ui.context(ScreenName::Account);
+    context.active?.view().lab.programme().filter(|played| played.is_over())?;
+    ending::offers(&Scene::of(&context)?).into_iter().find_map(|offer| match offer.sequel {
+        Sequel::Lesson(name) => Some(Button::new(offer.label, Command::Play { name })),
+        _ => None,
+    })
 }
 
 /// In an exam, the task stays in sight beside the reference.

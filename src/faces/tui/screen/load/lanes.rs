@@ -87,7 +87,8 @@ impl LanesView {
         text::put_lines(buffer, area, &head);
         let area = Rect { y: area.y + head.len() as u16, ..area }.intersection(area);
 
-        let mut lines = Vec::from_iter(lanes.comparison.iter().flat_map(table));
+        let comparison = lanes.variants.as_ref().or(lanes.comparison.as_ref());
+        let mut lines = Vec::from_iter(comparison.into_iter().flat_map(table));
         let chart_top = lines.len();
         if let Some(chart) = &lanes.chart {
             lines.extend(chart.lines(context.symbols).into_iter().map(line));
