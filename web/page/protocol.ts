@@ -354,6 +354,7 @@ export type Field = {
 export type Figure = {
   grids: Grid[];
   isEmpty: boolean;
+  isOverview: boolean;
   news: Phrase;
   reading: string[];
   wires: Wire[];
@@ -817,6 +818,7 @@ export type Row = {
   cells?: Card[][];
   hasRule?: boolean;
   isBand?: boolean;
+  isDetail?: boolean;
   left: Card[];
 };
 

@@ -85,9 +85,74 @@ test("problems are listed and then counted, a click highlights one, and their pa
     await enter("kubectl set selector service/web app=none");
     await status(page, "Now: 4 problems, 1 not shown");
     await picture("dashboard-four");
+    const labels = await page.locator(".outcome .lane-marks b:not(:empty)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+    assert.ok(labels.length > 0 && labels.every((label, index) => index === 0 || labels[index - 1].right <= label.left));
     assert.equal(await page.locator(".outcome .problem").count(), 3);
     assert.deepEqual(await size(), healthy);
     assert.ok(await page.locator(".outcome").evaluate((pane) => pane.scrollHeight <= pane.clientHeight));
+  }));
+
+/** It runs in the page. The words of each card that is wholly in sight, and the scale of the picture. */
+async function readPicture() {
+  await Promise.allSettled([...document.querySelectorAll(".card")].flatMap((card) => card.getAnimations()).map((it) => it.finished));
+  const pane = document.querySelector(".picture").getBoundingClientRect();
+  const isInSight = (card) => card.getBoundingClientRect().top >= pane.top && card.getBoundingClientRect().bottom <= pane.bottom;
+  const words = (selector) => [...document.querySelectorAll(selector)].map((card) => (isInSight(card) ? card.textContent : ""));
+  return { cards: words(".card"), pods: words(".card.as-pod"), scale: document.querySelector(".layers").style.getPropertyValue("--scale") };
+}
+
+const SUBJECTS = ["master-1", "master-2", "master-3", "node-1", "node-2", "node-3", "Service web", "Service db", "PVC data-db-0", "ResourceQuota shop"];
+/** The card to click and its action, for each click, and what the picture then shows. */
+const MAIN_FAILURES = {
+  pending: [[[/^web…/, "make Pending"]], /web….*Pending/],
+  sigterm: [[[/^worker…/, "delete (SIGTERM)"]], /worker….*Terminating/],
+  service: [[["Service web", "wrong selector"]], /Service web.*all fail/],
+  volume: [[["PVC data-db-0", "fill up"]], /disk.*full/],
+  masters: [[["master-1", "power off"], ["master-2", "power off"]], /master-3.*no quorum/],
+  quota: [[["ResourceQuota shop", "exceed quota"]], /exceeded quota/],
+};
+
+test("on a laptop, every object of the lab keeps its name and its size in each of the main failures", () =>
+  visit({ ...LAPTOP, reducedMotion: "reduce" }, async ({ page, url, picture }) => {
+    const assertAllInSight = async (name) => {
+      const { cards, pods, scale } = await page.evaluate(readPicture);
+      await picture(`overview-${name}`);
+      assert.deepEqual(SUBJECTS.filter((subject) => !cards.some((words) => words.includes(subject))), [], name);
+      assert.deepEqual(pods.filter((words) => !/^(web…\w{5}|worker…\w{5}|db-0)/.test(words)), [], name);
+      assert.ok(pods.length >= 4, name);
+      assert.equal(scale, "1", name);
+    };
+
+    await page.goto(`${url}#lab`);
+    await status(page, "Everything is healthy");
+    await assertAllInSight("healthy");
+
+    for (const [name, [clicks, symptom]] of Object.entries(MAIN_FAILURES)) {
+      for (const [card, action] of clicks) {
+        await choose(page, card);
+        await inMenu(page, action).click();
+      }
+      await page.locator(".card", { hasText: symptom }).first().waitFor();
+      await assertAllInSight(name);
+
+      for (const _ of clicks) await besideStatus(page, "Undo").click();
+      await status(page, "Everything is healthy");
+    }
+  }));
+
+test("the search finds a failure whatever is selected, and a fix that changes nothing has a bar like the baseline's", () =>
+  visit(LAPTOP, async ({ page, url, click, press }) => {
+    await page.goto(`${url}#lab`);
+    await choose(page, "master-1");
+    await click("Break something");
+    await page.getByRole("searchbox").fill("quorum");
+    await historyRow(page, "etcd loses its quorum").waitFor();
+    await press("Escape");
+
+    await choose(page, "Service web");
+    await inMenu(page, "wrong selector").click();
+    const length = async (text) => (await page.locator(".lab-bar", { hasText: text }).locator("i").boundingBox()).width;
+    assert.ok((await length("no clear difference")) > 0.8 * (await length("baseline")));
   }));
 
 test("markup in Kubernetes' message stays text", () =>

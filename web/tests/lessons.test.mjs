@@ -280,7 +280,8 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
       await sees("kubectl");
       await picture(`lab-account-${device}`);
       await page.locator(".card.as-pod", { hasText: "Pending" }).waitFor();
-      await page.locator(".card", { hasText: /shop.*pods.*8/ }).waitFor();
+      await page.locator(".card", { hasText: "shop" }).waitFor();
+      await page.locator(".card", { hasText: /pods.*8/ }).waitFor();
       if (device === "computer") await page.locator(".card", { hasText: "master-3" }).waitFor();
       assert.ok((await page.evaluate(measureSight)).isPictureWhole);
       await assertAccessible(page);
@@ -393,6 +394,8 @@ test("an experiment is opened from home, changed, run again, saved and passed on
     await page.getByRole("link", { name: "Three ways to get SIGTERM" }).click();
     await page.locator(".lab-row.coming").first().waitFor();
     while (!(await page.locator(".results table").isVisible())) await page.keyboard.press("Enter", { delay: 200 });
+    await page.locator(".results th", { hasText: "2s of grace for packer" }).waitFor();
+    await page.getByRole("button", { name: /^Lesson: / }).waitFor();
     await assertAccessible(page);
     await picture("experiment-end");
 

@@ -1,6 +1,6 @@
 // Sets the words of one card for a width, which gives its height.
 
-import { type Card, type Line, type Mark, plain, type Share, type Wording } from "./figure.ts";
+import { type Box, type Card, type Line, type Mark, plain, type Share, type Wording } from "./figure.ts";
 import { type Font, fit, inTwoLines, whole, widthOf } from "./measure.ts";
 
 /** Each gives up something that the one before it has. */
@@ -12,10 +12,12 @@ export const Density = {
   Tight: 2,
   /** Kind, name and count share a line, and a control plane that is well is left out. */
   Lean: 3,
+  /** Only in an overview: a Pod that is not well has one line too, and so has a note. */
+  Terse: 4,
   /** A Pod that is well is a mark. */
-  Marks: 4,
+  Marks: 5,
   /** For single rows: a workload is only its name and its count. */
-  Folded: 5,
+  Folded: 6,
 } as const;
 
 export const MARK_PITCH = 14;
@@ -24,9 +26,12 @@ export const DOT = 24;
 /** In a narrower lane, every Pod is a mark. */
 const POD_WIDTH_MIN = 58;
 const ICON_WIDTH_MIN = 124;
+const CRAMPED_MARGIN = 7;
 const LINE_HEIGHT = 17;
 /** Words are set smaller, down to this, before they are cut. */
 const SCALE_MIN = 0.75;
+/** For a meter that stands beside its words. */
+const GAUGE = { x: 130, width: 170, height: 6 };
 
 export interface SetLine {
   /** Where it begins, and its base line. */
@@ -39,7 +44,7 @@ export interface SetLine {
   scale?: number;
   chip?: Wording;
   end?: Wording;
-  meter?: { y: number; height: number; shares: Share[] };
+  meter?: Box & { shares: Share[] };
 }
 
 export interface SetCard {
@@ -73,7 +78,34 @@ function lean(card: Card): Card {
   };
 }
 
+/** A note whose only line is a meter without words has one line, if it is wide enough. */
+function withGauge(card: Card, width: number, density: number): SetCard | null {
+  const [only, other] = card.lines ?? [];
+  const isGauge = card.shape === "note" && !other && plain(only?.words[0]) === "" && only?.meter?.every((share) => !share.label);
+  const x = Math.max(GAUGE.x, widthOf(plain(card.name[0]), "small") + 16);
+  if (!isGauge || x + GAUGE.width + widthOf(plain(card.corner?.[0]), "small") + 16 > width) return null;
+
+  const note = set({ ...card, lines: [] }, width, density);
+  const meter = { ...GAUGE, x, y: (note.height - GAUGE.height) / 2, shares: only?.meter ?? [] };
+  return { ...note, card, lines: note.lines.map((line) => ({ ...line, meter })) };
+}
+
+/** The status of a Pod stands behind its name, which is shortened for it. */
+function terse(card: Card, width: number): Card {
+  const [status] = card.lines ?? [];
+  if (card.shape === "note" && !status?.meter) return { ...card, lines: [] };
+  if (card.shape !== "pod" || !status) return card;
+  if (status.marks?.[0] === "ready") return { ...card, lines: [status] };
+
+  const room = width - widthOf(plain(status.words.at(-1)), "small") - 2 * CRAMPED_MARGIN - MARK_PITCH - 8;
+  const name = whole(card.name, room, "code");
+  return { ...card, name: name ? [name] : card.name, lines: [{ ...status, end: status.words }] };
+}
+
 export function setCard(card: Card, width: number, density: number): SetCard {
+  const gauge = withGauge(card, width, density);
+  if (gauge) return gauge;
+  if (density === Density.Terse) return { ...set(terse(lean(card), width), width, density), card };
   return { ...set(density >= Density.Lean ? lean(card) : card, width, density), card };
 }
 
@@ -87,12 +119,14 @@ function set(card: Card, width: number, density: number): SetCard {
 
   const isBare = card.shape === "label" || card.shape === "note";
   const isNarrow = width < ICON_WIDTH_MIN;
-  const isOneLine = isWell && density >= Density.Tight && card.lines?.every((line, index) => index === 0 || line.isDetail);
+  const isCramped = isPod && !isWell && density === Density.Terse;
+  const isBrief = isWell ? density >= Density.Tight : isCramped;
+  const isOneLine = isBrief && card.lines?.every((line, index) => index === 0 || line.isDetail);
   const own =
     isOneLine || density === Density.Folded
       ? []
       : (card.lines ?? []).filter((line) => !line.isDetail || (density === Density.Airy && !isNarrow));
-  const margin = isNarrow ? (isBare ? 2 : 6) : card.shape === "note" ? 4 : 11;
+  const margin = isNarrow ? (isBare ? 2 : 6) : card.shape === "note" ? 4 : isCramped ? CRAMPED_MARGIN : 11;
   const padding = isBare || density >= Density.Lean ? 3 : density >= Density.Tight ? 5 : 8;
 
   const hasIcon = card.icon !== undefined && !isNarrow && !isOneLine;
@@ -114,7 +148,7 @@ function set(card: Card, width: number, density: number): SetCard {
     y += isEmpty ? 0 : height;
     if (line.meter) {
       const meterHeight = line.meter.some((share) => share.label) ? 20 : 5;
-      added.meter = { y: y + 1, height: meterHeight, shares: line.meter };
+      added.meter = { x, y: y + 1, width: width - x - margin, height: meterHeight, shares: line.meter };
       y += meterHeight + 4;
     }
     lines.push(added);
@@ -122,7 +156,7 @@ function set(card: Card, width: number, density: number): SetCard {
   };
 
   if (card.kind) add({ words: [[[card.kind, card.shape === "tinted" ? card.ink : "muted"]]] }, indent, "small", 15);
-  const font = isPod ? (isNarrow ? "code" : "pod") : isNarrow || card.shape === "note" ? "small" : "name";
+  const font = isPod ? (isNarrow || isCramped ? "code" : "pod") : isNarrow || card.shape === "note" ? "small" : "name";
   const end = isOneLine ? card.lines?.[0]?.end : card.corner;
   // The number alone stands for a machine only where its name has no room at all.
   const named = card.name.filter((wording) => !/^\d+$/.test(plain(wording)));

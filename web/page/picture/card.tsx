@@ -43,8 +43,7 @@ export function Words({ words, x, y, font, scale = 1, isAtEnd }: WordsProps) {
   );
 }
 
-function Meter({ x, width, meter }: { x: number; width: number; meter: NonNullable<SetLine["meter"]> }) {
-  const { y, height, shares } = meter;
+function Meter({ x, y, width, height, shares }: NonNullable<SetLine["meter"]>) {
   const hasLabels = height > 10;
   let filled = 0;
   return (
@@ -85,7 +84,7 @@ function CardLine({ line, end }: { line: SetLine; end: number }) {
       {chip && <rect class="chip" x={chipX} y={y - 15.5} width={widthOf(plain(chip), "code") + 12} height={19} rx={6} />}
       {chip && <Words words={chip} x={chipX + 6} y={y - 2} font="code" />}
       {line.end && <Words words={line.end} x={end} y={y} font="small" isAtEnd />}
-      {meter && <Meter x={line.x} width={end - line.x} meter={meter} />}
+      {meter && <Meter {...meter} />}
     </>
   );
 }

@@ -2,13 +2,18 @@
 
 import { Density, DOT, type SetCard, setCard } from "./card-layout.ts";
 import { type Box, bottom, type Card, type Figure, type Row } from "./figure.ts";
-import { type FoldedRow, fold, foldable, mainGrid } from "./folding.ts";
+import { type FoldedRow, fold, foldable, isTroubled, mainGrid } from "./folding.ts";
 
 /** A picture that needs wider lanes scrolls sideways. */
 const LANE_WIDTH_MIN = 38;
 /** What is added between close rows. There are few steps, so that rows seldom move. */
 const AIR = [14, 6];
 const CARD_WIDTH_MAX = 270;
+/** In a lower pane, an overview has the same cards whether or not something is broken. */
+const AIRY_OVERVIEW_HEIGHT = 560;
+/** What a failure is likely to add to an overview. Its rows get no air from this. */
+const OVERVIEW_RESERVE = 70;
+const QUORUM_WIDTH = 66;
 /** How far below its top a wire leaves a card. */
 export const SOCKET = 26;
 
@@ -27,25 +32,38 @@ export interface Layout {
 }
 
 /** A way to draw a figure. */
-type Way = { density: number; folded: Row[][]; scale: number; air?: number };
+type Way = { density: number; folded: Row[][]; scale: number; air?: number; omitsDetails?: boolean };
 
 /** The columns, which all grids share. */
 function columns(figure: Figure, available: number) {
   const isNarrow = available < 560;
   const margin = isNarrow ? 10 : 22;
   const lanes = Math.max(1, ...figure.grids.map((grid) => grid.heads.length));
-  const share = lanes > 4 ? 0.19 : 0.27;
-  const left = Math.round(Math.max(96, Math.min(214, available * share)));
-  const first = margin + left + (isNarrow ? 10 : 28);
+  // In an overview, the kind, the name and the count of a workload share one line.
+  const [usualShare, most, space] = figure.isOverview ? [0.3, 256, 18] : [0.27, 214, 28];
+  const share = lanes > 4 ? 0.19 : usualShare;
+  const left = Math.round(Math.max(96, Math.min(most, available * share)));
+  const first = margin + left + (isNarrow ? 10 : space);
   const gap = isNarrow || lanes > 6 ? 4 : 12;
   const width = Math.max(available, first + lanes * (LANE_WIDTH_MIN + gap) - gap + margin);
   return { isNarrow, margin, left, first, gap, width, across: width - margin - first };
 }
 
 /** From the most generous on. What the step is about keeps its names until all else is folded and the whole has shrunk a little. */
-function waysOf(figure: Figure): Way[] {
-  const { Airy, Plain, Tight, Lean, Marks } = Density;
+function waysOf(figure: Figure, height: number): Way[] {
+  const { Airy, Plain, Tight, Lean, Terse, Marks } = Density;
   const groups = foldable(figure);
+  if (figure.isOverview) {
+    const densities = height >= AIRY_OVERVIEW_HEIGHT ? [Airy, Plain, Tight, Lean] : [Lean];
+    const omitsDetails = true;
+    return [
+      ...densities.map((density) => ({ density, folded: [], scale: 1 })),
+      { density: Lean, folded: [], scale: 1, omitsDetails },
+      ...[1, 0.93, 0.86].map((scale) => ({ density: Terse, folded: [], scale, omitsDetails })),
+      ...[1, 0.93, 0.86, 0.8, 0.75, 0.7].map((scale) => ({ density: Marks, folded: groups, scale, omitsDetails })),
+    ];
+  }
+
   return [
     ...[Airy, Plain, Tight, Lean].map((density) => ({ density, folded: [], scale: 1 })),
     ...groups.map((_, last) => ({ density: Lean, folded: groups.slice(0, last + 1), scale: 1 })),
@@ -56,7 +74,7 @@ function waysOf(figure: Figure): Way[] {
 
 /** The first way from the rank `least` on that fits. If none does, the picture scrolls at its full size. */
 export function layOut(figure: Figure, width: number, height: number, least = 0): Layout {
-  const ways = waysOf(figure);
+  const ways = waysOf(figure, height);
   const first = Math.min(least, ways.length - 1);
   const rank = ways.findIndex((way, index) => index >= first && place(figure, width, way, 0).y * way.scale <= height);
   const way = ways[rank] ?? { density: Density.Lean, folded: foldable(figure), scale: 1 };
@@ -64,7 +82,8 @@ export function layOut(figure: Figure, width: number, height: number, least = 0)
   // Of the height that is left, each row gets some air, and the lanes of the nodes take the rest.
   const spare = (air: number) => Math.max(0, height / way.scale - place(figure, width, { ...way, air }, 0).y);
   const gaps = figure.grids.flatMap((grid) => grid.rows).length + 1;
-  const air = way.density < Density.Tight ? 0 : (AIR.find((air) => air * gaps <= spare(0)) ?? 0);
+  const reserve = figure.isOverview ? OVERVIEW_RESERVE : 0;
+  const air = way.density < Density.Tight ? 0 : (AIR.find((air) => air * gaps <= spare(0) - reserve) ?? 0);
   const { cards, grounds, y, plan } = place(figure, width, { ...way, air }, spare(air));
   return { width: plan.width, height: y, scale: way.scale, density: way.density, rank, cards, grounds };
 }
@@ -75,14 +94,16 @@ export function neededHeight(figure: Figure, width: number, room: "ample" | "who
   return place(figure, width, { density, folded: room === "folded" ? foldable(figure) : [], scale: 1 }, 0).y;
 }
 
-function place(figure: Figure, width: number, { density, folded, scale, air = 0 }: Way, stretch: number) {
+function place(figure: Figure, width: number, { density, folded, scale, air = 0, omitsDetails }: Way, stretch: number) {
   const [main, rows] = [mainGrid(figure), new Set(folded.flat())];
   const pen = new Pen(figure, Math.floor(width / scale), density);
   for (const grid of figure.grids) {
-    const [bar] = grid.rows[0]?.across ?? [];
-    const isKept = bar?.isTarget || (bar?.isSubject && !pen.plan.isNarrow);
-    if (density >= Density.Lean && bar?.shape === "bar" && !isKept) continue;
-    pen.grid(grid.heads, fold(grid.rows, rows), grid === main ? stretch : 0, air);
+    const bars = grid.rows[0]?.across?.filter((card) => card.shape === "bar") ?? [];
+    const isKept = (bar: Card) => bar.isTarget || isTroubled(bar) || ((bar.isSubject || figure.isOverview) && !pen.plan.isNarrow);
+    if (density >= Density.Lean && bars.length > 0 && !bars.some(isKept)) continue;
+
+    const shown = grid.rows.filter((row) => !(row.isDetail && omitsDetails));
+    pen.grid(grid.heads, fold(shown, rows), grid === main ? stretch : 0, air);
   }
   return pen;
 }
@@ -91,7 +112,7 @@ class Pen {
   cards: PlacedCard[] = [];
   grounds: Ground[] = [];
   plan;
-  y = 12;
+  y;
   #figure;
   #density;
   #gap;
@@ -101,6 +122,7 @@ class Pen {
     this.#density = density;
     this.#gap = density >= Density.Lean ? 4 : density >= Density.Tight ? 6 : 10;
     this.plan = columns(figure, width);
+    this.y = figure.isOverview ? 8 : 12;
   }
 
   grid(heads: Card[], rows: FoldedRow[], stretch: number, air: number) {
@@ -109,12 +131,16 @@ class Pen {
     const width = (across + gap) / heads.length - gap;
     const lanes = heads.map((head, index) => ({ head, x: first + index * (width + gap), width }));
 
-    const placed = lanes.map(({ head, x }) => this.#put(head, { x: x + 2, y: top + 6, width: width - 4 }, "head"));
-    const headsBottom = Math.max(top, ...placed.map((head) => bottom(head) + 5));
+    const inset = this.#figure.isOverview && this.#density >= Density.Lean ? 0 : 2;
+    const placed = lanes.map(({ head, x }) =>
+      this.#put(head, { x: x + inset, y: top + 2 + 2 * inset, width: width - 2 * inset }, "head"),
+    );
+    const headsBottom = Math.max(top, ...placed.map((head) => bottom(head) + 1 + 2 * inset));
     const usual = this.#density;
     for (const row of rows) {
       this.#density = row.isFolded ? Density.Folded : usual;
-      this.#row(row, lanes, headsBottom, air);
+      if (row.left[0]?.shape === "bar") this.#masters(row.left, row.across ?? []);
+      else this.#row(row, lanes, headsBottom, air);
       this.y += air;
     }
     this.#density = usual;
@@ -133,7 +159,21 @@ class Pen {
         }),
       ),
     );
-    if (heads.length > 0) this.y += 10;
+    if (heads.length > 0) this.y += this.#figure.isOverview ? 6 : 10;
+  }
+
+  /** The masters share the whole width, so that none seems to belong to the node below it. */
+  #masters(quorum: Card[], masters: Card[]) {
+    const { margin, width, isNarrow } = this.plan;
+    const gap = 6;
+    const start = isNarrow ? margin : margin + QUORUM_WIDTH + gap;
+    const pitch = (width - margin - start + gap) / masters.length;
+
+    const ends = masters.map((master, index) =>
+      this.#stack([master], { x: start + index * pitch, y: this.y, width: pitch - gap }, "across"),
+    );
+    if (!isNarrow) this.#stack(quorum, { x: margin, y: this.y, width: QUORUM_WIDTH }, "across");
+    this.y = Math.max(...ends) + 6;
   }
 
   #row(row: Row, lanes: { head: Card; x: number; width: number }[], headsBottom: number, air: number) {
@@ -143,7 +183,8 @@ class Pen {
 
     // A client may stand beside the heads of the lanes, and a Service as far as its wire passes below them.
     const isClear = inLanes.length === 0 && !row.across && !row.isBand && row.left[0]?.shape !== "label";
-    const rise = !isClear ? 0 : row.left[0]?.shape === "box" ? Number.POSITIVE_INFINITY : SOCKET - 10;
+    const riseOfWire = this.#figure.isOverview ? 6 : SOCKET - 10;
+    const rise = !isClear ? 0 : row.left[0]?.shape === "box" ? Number.POSITIVE_INFINITY : riseOfWire;
     this.y = Math.max(this.y, headsBottom - rise);
 
     if (row.hasRule) {
@@ -165,7 +206,8 @@ class Pen {
     const ends = [this.#stack(row.left, { x: margin, y: this.y, width: left }, "left")];
     const beside = this.cards[firstPlaced];
     lanes.forEach(({ head, x, width }, index) => {
-      const [before, behind] = head.shape === "note" ? [0, 12] : isNarrow || width < 130 ? [7, 3] : [15, 12];
+      const [before, behind] =
+        head.shape === "note" ? [0, 12] : isNarrow || width < 130 ? [7, 3] : this.#figure.isOverview ? [12, 6] : [15, 12];
       const room = {
         x: x + before,
         y: this.y,
@@ -220,7 +262,10 @@ class Pen {
   }
 
   #put(card: Card, { x, y, width }: Omit<Box, "height">, column: PlacedCard["column"], hasGround = false) {
-    const placed: PlacedCard = { ...setCard(card, width, this.#density), x, y, column, hasGround };
+    // The name and the countdown of a Pod need the room of its icon.
+    const hidesIcon = this.#figure.isOverview && this.#density >= Density.Lean && card.shape === "pod";
+    const shown = hidesIcon ? { ...card, icon: undefined } : card;
+    const placed: PlacedCard = { ...setCard(shown, width, this.#density), x, y, column, hasGround };
     this.cards.push(placed);
     return placed;
   }

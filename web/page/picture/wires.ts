@@ -75,7 +75,9 @@ function sideways(wire: Wire, from: PlacedCard, to: PlacedCard, isFree: boolean)
 
   const cutY = to.y - (to.card.ports ? 30 : 20);
   const lines = wire.cut.slice(0, 1).map((line) => fit(line, right(to) - x - 10, "small"));
-  lines.push(...wire.cut.slice(1).flatMap((line) => whole(line, right(to) - x - 10, "small")?.map((piece) => [piece]) ?? []));
+  // A second line would lie on a wire that passes close above.
+  const further = cutY - y >= 20 ? wire.cut.slice(1) : [];
+  lines.push(...further.flatMap((line) => whole(line, right(to) - x - 10, "small")?.map((piece) => [piece]) ?? []));
   return {
     path: `${down}V${to.y}`,
     flowPath: `${down}V${cutY}`,

@@ -6,8 +6,8 @@ import type { Figure } from "../protocol.ts";
 
 /** The story is widened in steps until it is whole, up to a share of the window. After that its text is set closer. */
 const STORY = { least: 340, usualShare: 0.33, usualMost: 560, emptyShare: 0.42, mostShare: 0.48, most: 760, step: 24 };
-/** Seven lines, four below the lab or a crowded picture, and the most that the shell takes of what it shares with the picture. */
-const SHELL = { least: 160, low: 100, mostShare: 0.5, examShare: 0.62 };
+/** Seven lines, four below the lab or a crowded picture, three below an overview, and the most that the shell takes of what it shares with the picture. */
+const SHELL = { least: 160, low: 100, belowOverview: 80, mostShare: 0.5, examShare: 0.62 };
 /** For the sentence below the picture. */
 const NEWS_HEIGHT = 34;
 /** What a step is likely to add to its picture. */
@@ -67,5 +67,6 @@ export const pictureOnPhone = (figure: Figure, width: number) => 0.8 * neededHei
 function leastShell(figure: Figure | null, { width, height, isLab }: Room) {
   const usual = Math.max(SHELL.least, Math.round(height / 4));
   const isCrowded = figure && neededHeight(figure, width, "folded") + NEWS_HEIGHT + usual > height;
+  if (isLab && figure?.isOverview) return SHELL.belowOverview;
   return isLab || isCrowded ? SHELL.low : usual;
 }

@@ -47,7 +47,7 @@ export function useRoom() {
     if (!side?.offsetHeight || !shell) return;
     const room = {
       width: side.offsetWidth,
-      height: side.offsetHeight + shell.offsetHeight,
+      height: side.offsetHeight + shell.offsetHeight - (find(".outcome:has(.now)")?.offsetHeight ?? 0),
       isLab: Boolean(find(".lab, .outcome")),
     };
     const now = [occasion, room.width, room.isLab, figure === null].join();

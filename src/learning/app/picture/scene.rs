@@ -103,6 +103,9 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     if is_exam {
         turn_to_task(context, session, &mut options);
     }
+    // There the page stands for the terminal's dashboard.
+    options.show.overview |=
+        context.is_on_page() && context.active.is_some() && lesson.is_sandbox();
     turn_to_failure(context, session, &mut options);
     options
 }
@@ -142,8 +145,12 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {
-        Target::Master => options.show.control_plane = true,
+        Target::Master => options.show.control_plane |= !options.show.overview,
         _ => options.subject.extend(plan.target.clone()),
+    }
+    if options.show.overview {
+        // A machine would open the system namespaces, whose Pods it runs.
+        options.subject.retain(|key| key.kind != Kind::Node);
     }
     options.show.ruler |= plan.failure.cost == Cost::Stopping;
 }

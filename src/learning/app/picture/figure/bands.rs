@@ -20,8 +20,9 @@ pub(super) fn add(sketch: &mut Sketch<'_>) {
     for band in &picture.bands {
         let is_alone = own == 1 && &*band.id.name == "default";
         if band.has_rows() {
-            add_open(sketch, band, !is_alone || !band.quotas.is_empty() || band.ending.is_some());
-        } else if !band.is_system || !band.rest.spread.all.is_well() {
+            let has_quotas = !picture.show.overview && !band.quotas.is_empty();
+            add_open(sketch, band, !is_alone || has_quotas || band.ending.is_some());
+        } else if !band.is_system || !(picture.show.overview || band.rest.spread.all.is_well()) {
             add_count(sketch, Card::of(&band.id, Shape::Label, Ink::Muted), &band.rest.spread);
         }
     }
@@ -36,12 +37,11 @@ pub(super) fn add(sketch: &mut Sketch<'_>) {
 }
 
 fn add_open(sketch: &mut Sketch<'_>, band: &Band, has_header: bool) {
-    let look = sketch.look;
+    let (look, is_overview) = (sketch.look, sketch.picture.show.overview);
     if has_header {
         let label = Card::new(band.id.path(), Shape::Label, bands::title(look, band));
         let ending = Card::note(format!("ending {}", band.id.name), bands::ending(look, band));
-        let is_overview = sketch.picture.show.overview;
-        let quotas = band.quotas.iter().map(|it| quota_card(look, it, is_overview));
+        let quotas = band.quotas.iter().filter(|_| !is_overview).map(|it| quota_card(look, it));
         sketch.rows.push(Row {
             left: vec![label.with_icon(Icon::Folder, Ink::Muted).about(&band.id)],
             across: band.ending.iter().map(|_| ending.clone()).chain(quotas).collect(),
@@ -110,24 +110,15 @@ pub(super) fn tally_card(look: &Look<'_>, row: &str, lane: usize, tally: Tally) 
     Some(Card { ink, ..Card::new(tally_key(row, lane), Shape::Box, name) })
 }
 
-fn quota_card(look: &Look<'_>, quota: &Quota, is_overview: bool) -> Card {
+fn quota_card(look: &Look<'_>, quota: &Quota) -> Card {
     let name = Ink::Muted.say(quota.id.kind.name()).and(Ink::Strong.say(&*quota.id.name));
     let mut card = Card::note(quota.id.path(), name).about(&quota.id);
-    if is_overview
-        && let [only] = &quota.meters[..]
-        && !quota::is_exhausted(only)
-    {
-        // A bar would lie across the nodes, and look like theirs.
-        card.name = card.name.and(Ink::Muted.say(&only.resource)).and(quota::figure(look, only));
-        return card;
-    }
-
     for meter in &quota.meters {
         let is_exhausted = quota::is_exhausted(meter);
         card.lines.push(Line {
             end: quota::figure(look, meter),
             meter: shares(meter),
-            is_detail: !is_exhausted && !is_overview,
+            is_detail: !is_exhausted,
             ..Line::of(if is_exhausted { Ink::Strong } else { Ink::Muted }.say(&meter.resource))
         });
         if let Some(next) = &meter.next {

@@ -113,6 +113,6 @@ pub(super) fn add_ruler(sketch: &mut Sketch<'_>) {
     scale.corner = ruler::kill(picture, look, ruler);
     scale.lines.push(Line { meter, ..Line::default() });
     let row = Row { left: vec![label], across: vec![scale], is_band: true, ..Row::default() };
-    sketch.rows.push(row);
+    sketch.rows.push(Row { is_detail: true, ..row });
     sketch.end_grid(Vec::new());
 }

@@ -12,7 +12,11 @@ use crate::picture::look::Look;
 /// `owner` is the key of the workload or the namespace below which it stands.
 pub(super) fn add_claim(sketch: &mut Sketch<'_>, claim: &Claim, owner: &str) {
     let look = sketch.look;
-    let label = claim_card(look, claim).within(owner);
+    let mut label = claim_card(look, claim).within(owner);
+    if sketch.picture.show.overview {
+        // The status and the failures call it that.
+        "PVC".clone_into(&mut label.kind);
+    }
     let key = label.key.clone();
     let in_lane = |lane: usize| format!("{key} in {lane}");
 

@@ -7,8 +7,8 @@ use podlab_picture::lane::{Lane, LaneUnit, Power};
 use podlab_picture::{Mark, Picture};
 use podlab_session::ComponentName;
 
-use super::Sketch;
 use super::parts::{Card, Flow, Icon, Line, Row, Shape, Share};
+use super::{Sketch, overview};
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
 use crate::picture::spot::Spot;
@@ -22,6 +22,9 @@ pub(super) fn add_control_plane(sketch: &mut Sketch<'_>) {
     let (picture, look) = (sketch.picture, sketch.look);
     let plane = picture.control_plane.as_ref().filter(|plane| !plane.machines.is_empty());
     let Some(plane) = plane else { return };
+    if picture.show.overview && !picture.show.control_plane {
+        return overview::add_masters(sketch, plane);
+    }
 
     if plane.is_well() && !picture.show.control_plane && !control_plane::is_chosen(look, plane) {
         let names = Vec::from_iter(plane.machines.iter().map(|machine| &*machine.name));
@@ -29,8 +32,6 @@ pub(super) fn add_control_plane(sketch: &mut Sketch<'_>) {
         let name = title.clone().and(Ink::Muted.say(format!(" {}", names.join(", ")))).or(title);
         let bar = Card {
             corner: Ink::Muted.say(look.word("picture-all-well")),
-            // A page that is short of room keeps only the bar that is a subject.
-            is_subject: picture.show.overview,
             spot: Some(control_plane::machine_spot(&plane.machines[0])),
             ..Card::new("plane", Shape::Bar, name).with_icon(Icon::Plane, Ink::Muted)
         };
@@ -156,18 +157,22 @@ fn head(picture: &Picture, look: &Look<'_>, lane: &Lane) -> Card {
 
     // What the API server says stands in the corner, and what is really so below it.
     card.corner = lanes::state(look, lane).unwrap_or_else(|| Ink::Muted.say("Ready"));
-    card.lines
-        .extend(lanes::power(look, lane.power).filter(|_| lane.nodes.count == 1).map(Line::of));
+    let is_brief = picture.show.overview && !overview::shows_meters(picture);
+    if is_brief {
+        card.lines.push(overview::node_line(look, lane));
+    } else if lane.nodes.count == 1 {
+        card.lines.extend(lanes::power(look, lane.power).map(Line::of));
+    }
     if let Some(version) = &lane.version {
         card.say(
             Ink::Muted.say("kubelet").and(Ink::Plain.say(version)).or(Ink::Plain.say(version)),
         );
     }
     let has_zones = picture.show.zones && picture.lanes.iter().any(|it| it.zone != lane.zone);
-    if let Some(zone) = lane.zone.as_ref().filter(|_| has_zones) {
+    if let Some(zone) = lane.zone.as_ref().filter(|_| has_zones && !is_brief) {
         card.say(Ink::Muted.say(lanes::zone_name(look, zone)));
     }
-    if picture.show.meters {
+    if overview::shows_meters(picture) {
         card.lines.extend(meters(picture, look, lane));
     }
     for taint in lane.taints.iter().filter(|_| picture.show.taints).take(2) {

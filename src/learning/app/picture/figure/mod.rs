@@ -7,12 +7,14 @@
 //! | `machines` | the control plane, and the heads of the lanes |
 //! | `bands` | the order of the rows, namespaces and quotas |
 //! | `requests` `workloads` `disks` | the rows |
+//! | `overview` | the masters, nodes and quotas of a sandbox, in a line each |
 //! | `below` | who may do what, and the grace period of a Pod |
 
 mod bands;
 mod below;
 mod disks;
 mod machines;
+mod overview;
 mod parts;
 mod requests;
 mod workloads;
@@ -41,6 +43,8 @@ pub struct Figure {
     reading: Vec<String>,
     /// Whether it has nothing to draw but machines that are well.
     is_empty: bool,
+    /// Whether every object keeps its row and its name for as long as possible.
+    is_overview: bool,
 }
 
 /// A figure that is being made.
@@ -66,12 +70,14 @@ impl Figure {
         bands::add(&mut sketch);
         let heads = machines::heads(picture, look);
         sketch.end_grid(heads);
+        overview::add_quotas(&mut sketch);
         below::add_access(&mut sketch);
         below::add_ruler(&mut sketch);
 
         let Sketch { grids, wires, .. } = sketch;
         let (news, reading) = (headline::of(picture, look), reading::paragraphs(picture, look));
-        let mut figure = Self { grids, wires, news, reading, is_empty: picture.is_empty() };
+        let (is_empty, is_overview) = (picture.is_empty(), picture.show.overview);
+        let mut figure = Self { grids, wires, news, reading, is_empty, is_overview };
         if let Some(chosen) = look.chosen {
             figure.mark(chosen);
         }

@@ -39,6 +39,9 @@ pub(super) struct Row {
     /// Whether it has a ground of its own, as a namespace or a gate does.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) is_band: bool,
+    /// Whether an overview may leave it out when room is short.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) is_detail: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]

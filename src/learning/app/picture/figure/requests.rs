@@ -9,9 +9,10 @@ use podlab_picture::service::{Gap, LinkState, Service};
 
 use super::bands::tally_key;
 use super::parts::{Card, Flow, Icon, Line, Port, Row, Shape};
-use super::{Sketch, workloads};
+use super::{Sketch, overview, workloads};
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
+use crate::picture::phrase::Phrase;
 use crate::picture::spot::Spot;
 use crate::picture::{requests, words};
 
@@ -54,6 +55,9 @@ fn add_clients(sketch: &mut Sketch<'_>, clients: &[Client], callee: &str) {
         let obstacle = obstacle.filter(|it| **it != Obstacle::Lookup(LookupFault::NoSuchName));
         let note = obstacle.map(|it| look.broken(look.obstacle(it)));
         let across = Vec::from_iter(note.map(|it| Card::note(format!("{} stops", card.key), it)));
+        if sketch.picture.show.overview && across.is_empty() {
+            continue;
+        }
 
         sketch.wire(&card.key, callee, Flow::of(client.traffic)).label = Some(address(client));
         sketch.rows.push(Row { left: vec![card], across, ..Row::default() });
@@ -68,6 +72,9 @@ pub(super) fn add_entrance(sketch: &mut Sketch<'_>, entrance: &Entrance) {
     let key = card.key.clone();
     add_clients(sketch, &entrance.clients, &key);
     entrance.address.iter().for_each(|it| card.add_detail(Ink::Muted.say(it)));
+    if sketch.picture.show.overview {
+        card.corner = traffic_of_clients(look, &entrance.clients);
+    }
 
     // Only one controller is drawn, since the wire would pass behind the others.
     let mut row = sketch.row(vec![card]);
@@ -128,14 +135,18 @@ fn add_service(sketch: &mut Sketch<'_>, band: &Band, service: &Service) {
         let fate = Some(look.traffic(traffic, traffic.total())).filter(|_| traffic.total() > 0);
         card.lines.push(Line { end: fate.unwrap_or_default(), ..Line::of(Ink::Plain.say(label)) });
     }
-    card.lines.extend(
-        workloads::labels(look, "picture-picks", &service.selector).filter(|_| show.labels),
-    );
+    if overview::shows_labels(sketch.picture, std::slice::from_ref(service)) {
+        card.lines.extend(workloads::labels(look, "picture-picks", &service.selector));
+    }
     if service.stale_endpoints > 0 {
         let stale = |text| look.broken(look.counted(text, service.stale_endpoints as u64));
         card.say(stale("picture-stale-endpoints").or(stale("picture-stale-count")));
     }
-    card.lines.extend(requests::exposure(look, &service.exposure).map(Line::of));
+    let exposure = requests::exposure(look, &service.exposure);
+    card.lines.extend(exposure.map(|words| Line { is_detail: show.overview, ..Line::of(words) }));
+    if show.overview {
+        card.corner = traffic_of_clients(look, &service.clients);
+    }
 
     let lookup = requests::failed_lookup(sketch.picture).filter(|_| service.is_dns());
     let trouble = service.gap.map(|gap| look.gap(gap)).or(lookup.map(|it| look.obstacle(it)));
@@ -145,6 +156,21 @@ fn add_service(sketch: &mut Sketch<'_>, band: &Band, service: &Service) {
         sketch.wire(&card.key, &note.key, flow);
     }
     sketch.rows.push(Row { left: vec![card], across: Vec::from_iter(note), ..Row::default() });
+}
+
+/// In an overview, this stands for the rows of the clients.
+fn traffic_of_clients(look: &Look<'_>, clients: &[Client]) -> Phrase {
+    if clients.is_empty() {
+        return Phrase::default();
+    }
+
+    let mut traffic = Traffic::default();
+    clients.iter().for_each(|client| traffic.add(client.traffic));
+    let rate = clients.iter().map(|client| u64::from(client.rate)).sum();
+    match look.lost(traffic, rate) {
+        Some(words) if traffic.lost > 0 => Ink::Bad.say(words),
+        _ => look.traffic(traffic, rate),
+    }
 }
 
 fn add_wires(sketch: &mut Sketch<'_>, service: &Service, group: &Group) {

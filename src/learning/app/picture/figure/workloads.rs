@@ -11,7 +11,7 @@ use podlab_picture::workload::{Progress, Workload};
 
 use super::bands::tally_card;
 use super::parts::{Card, Flow, Icon, Line, Port, Row, Shape, Share};
-use super::{Sketch, disks};
+use super::{Sketch, disks, overview};
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
 use crate::picture::phrase::Phrase;
@@ -25,22 +25,26 @@ const CONTAINERS_MAX: usize = 4;
 const MARKS_MAX: usize = 8;
 
 pub(super) fn add(sketch: &mut Sketch<'_>, workload: &Workload, group: &Group) {
-    let look = sketch.look;
+    let (picture, look) = (sketch.picture, sketch.look);
     add_gate(sketch, workload, Direction::In);
 
-    let mut row = sketch.row(vec![label(sketch, workload)]);
+    let sets = if overview::is_crowded(picture) { &[] } else { &workload.sets[..] };
+    let mut row = sketch.row(vec![label(sketch, workload, group)]);
+    // An overview uses the room beside the Pods.
+    let mut denial = denial_card(look, workload);
+    row.left.extend(denial.take_if(|_| picture.show.overview));
     if !workload.has_all_cards() {
         for (lane, tally) in workload.spread.lanes.iter().enumerate() {
             row.cells[lane].extend(tally_card(look, &workload.id.path(), lane, *tally));
         }
     }
-    if workload.sets.is_empty() {
+    if sets.is_empty() {
         add_pods(sketch, row, workload, workload.pods.iter().collect(), group);
     } else {
         sketch.rows.push(row);
     }
 
-    for (index, set) in workload.sets.iter().enumerate() {
+    for (index, set) in sets.iter().enumerate() {
         let mut label =
             Card::new(set.id.path(), Shape::Label, workload::set_title(look, set, index));
         label.say(Ink::Muted.say(look.counted("picture-wants", set.wanted.into())));
@@ -49,7 +53,7 @@ pub(super) fn add(sketch: &mut Sketch<'_>, workload: &Workload, group: &Group) {
         add_pods(sketch, row, workload, pods.collect(), group);
     }
 
-    add_denial(sketch, workload);
+    sketch.rows.extend(denial.map(|card| Row { left: vec![card], ..Row::default() }));
     workload.claims.iter().for_each(|claim| disks::add_claim(sketch, claim, &workload.id.path()));
     add_gate(sketch, workload, Direction::Out);
 }
@@ -62,7 +66,7 @@ pub(super) fn labels(look: &Look<'_>, id: &str, all: &[String]) -> Option<Line> 
     (!all.is_empty()).then(|| Line { chip, ..Line::of(Ink::Muted.say(look.word(id))) })
 }
 
-fn label(sketch: &Sketch<'_>, workload: &Workload) -> Card {
+fn label(sketch: &Sketch<'_>, workload: &Workload, group: &Group) -> Card {
     let look = sketch.look;
     // A Pod without a controller is its own workload, and its card has the plain key.
     let mut card = Card::of(&workload.id, Shape::Label, Ink::Muted).within("row");
@@ -74,9 +78,9 @@ fn label(sketch: &Sketch<'_>, workload: &Workload) -> Card {
         let long = Ink::Muted.say(look.with("picture-owned-by", &[("owner", owner)]));
         card.say(long.or(Ink::Muted.say(owner)));
     }
-    card.lines.extend(
-        labels(look, "picture-label", &workload.labels).filter(|_| sketch.picture.show.labels),
-    );
+    if overview::shows_labels(sketch.picture, &group.services) {
+        card.lines.extend(labels(look, "picture-label", &workload.labels));
+    }
     if let Some(autoscaler) = &workload.autoscaler {
         card.lines.extend(workload::autoscaler_lines(look, autoscaler).into_iter().map(Line::of));
     }
@@ -121,11 +125,12 @@ fn add_pods(
     group: &Group,
 ) {
     let look = sketch.look;
+    let keeps_slots = workload.has_all_cards() && !sketch.picture.show.overview;
     pods.stable_sort_by_key(|pod| pod.slot);
     for pod in &pods {
         let Some(cell) = pod.lane.map(|lane| &mut row.cells[lane]) else { continue };
-        let card = pod_card(sketch, pod, &group.services);
-        while workload.has_all_cards() && cell.len() < pod.slot {
+        let card = member_card(sketch, workload, pod, &group.services);
+        while keeps_slots && cell.len() < pod.slot {
             let key = format!("hole {} before {}", cell.len(), card.key);
             cell.push(Card { key, shape: Shape::Hole, spot: None, ..card.clone() });
         }
@@ -141,7 +146,7 @@ fn add_pods(
 
     pods.retain(|pod| pod.node.is_none());
     for pod in pods.iter().take(WAITING_MAX) {
-        let mut row = sketch.row(vec![pod_card(sketch, pod, &[])]);
+        let mut row = sketch.row(vec![member_card(sketch, workload, pod, &[])]);
         for refusal in &pod.refusals {
             let key = format!("{} refused in {}", pod.id.path(), refusal.lane);
             let mut note = Card::note(key, look.broken(look.misfit(&refusal.why)));
@@ -161,6 +166,22 @@ fn add_pods(
 fn room_left(sketch: &Sketch<'_>, lane: usize, why: &Misfit) -> Option<Phrase> {
     let left = workload::room_left(&sketch.picture.lanes[lane], why)?;
     Some(Ink::Muted.say(sketch.look.with("picture-left", &[("amount", &left)])))
+}
+
+/// In an overview, a Pod's name is shortened to `web…v6vhx` before it is to `…v6vhx`.
+fn member_card(
+    sketch: &Sketch<'_>,
+    workload: &Workload,
+    pod: &PodCard,
+    services: &[Service],
+) -> Card {
+    let mut card = pod_card(sketch, pod, services);
+    if sketch.picture.show.overview && pod.suffix.is_some() {
+        let short = sketch.look.short_name(pod);
+        let with_workload = Ink::Strong.say(format!("{}{short}", workload.id.name));
+        card.name = Ink::Strong.say(&*pod.id.name).or(with_workload).or(Ink::Strong.say(short));
+    }
+    card
 }
 
 /// `services` are those above it.
@@ -192,13 +213,24 @@ pub(super) fn pod_card(sketch: &Sketch<'_>, pod: &PodCard, services: &[Service])
         let left = grace.until.since(picture.now).as_millis().div_ceil(1_000);
         let share =
             Share::of(left as i64, grace.until.since(grace.from).as_secs() as i64, Ink::Busy);
-        card.lines
-            .push(Line { meter: vec![share], ..Line::of(Ink::Busy.say(format!("{left} s"))) });
+        let countdown = Ink::Busy.say(format!("{left} s"));
+        if picture.show.overview {
+            let status = &mut card.lines[0];
+            (status.end, status.meter) = (countdown, vec![share]);
+        } else {
+            card.lines.push(Line { meter: vec![share], ..Line::of(countdown) });
+        }
     }
     if pod.traffic.lost > 0 && pod.traffic.answered > 0 {
-        card.say(Ink::Alarm.say(look.counted("picture-lost", pod.traffic.lost)));
+        let lost = Ink::Alarm.say(look.counted("picture-lost", pod.traffic.lost));
+        if picture.show.overview {
+            // It comes and goes, and a line of its own would move the rows below it each time.
+            card.lines[0].end = lost.or(look.mark(Mark::Broken));
+        } else {
+            card.say(lost);
+        }
     }
-    if picture.show.meters {
+    if overview::shows_meters(picture) {
         card.lines.extend(look.request(pod, lanes::is_about_memory(picture)).map(Line::of));
     }
     card.lines.extend(look.restarts(pod).map(Line::of));
@@ -242,18 +274,16 @@ fn ports(pod: &PodCard, services: &[Service]) -> Vec<Port> {
 }
 
 /// The Pods that the API server has refused to create.
-fn add_denial(sketch: &mut Sketch<'_>, workload: &Workload) {
-    let look = sketch.look;
-    let Some(denial) = workload.denial else { return };
+fn denial_card(look: &Look<'_>, workload: &Workload) -> Option<Card> {
+    let denial = workload.denial?;
     let count = look.counted("picture-refused", workload.missing.max(1).into());
     let card =
         Card::new(format!("refused {}", workload.id.path()), Shape::Box, Ink::Strong.say(count));
-    let card = Card {
+    Some(Card {
         lines: vec![Line::marked(Mark::Missing, Ink::Bad.say(look.denial(denial)))],
         is_dashed: true,
         ..card.with_icon(Icon::Pod, Ink::Bad).about(&workload.id)
-    };
-    sketch.rows.push(Row { left: vec![card], ..Row::default() });
+    })
 }
 
 /// The way in lies above the Pods, where the wires of Services pass it. The way out lies below.
