@@ -30,7 +30,7 @@ export async function assertAccessible(page) {
 export const nextButton = (page) => page.getByRole("region", { name: "Task" }).getByRole("button", { name: "Next", exact: true });
 
 /** `faults` maps the name of a file to a function that answers in its place. */
-async function serve(site, faults) {
+export async function serve(site, faults = new Map()) {
   const server = http.createServer(({ url }, response) => {
     const name = url.slice(SUB_PATH.length) || "index.html";
     if (faults.has(name)) return faults.get(name)(response);
@@ -39,16 +39,14 @@ async function serve(site, faults) {
     response.end(fs.readFileSync(path.join(site, name)));
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  return server;
+  return { url: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, stopServer: () => server.close().closeAllConnections() };
 }
 
 /** Runs `play` with a new visitor. Fails on errors of the page, violations of its policy and requests to other places. */
 export async function visit(options, play) {
   // Not Playwright's routes: while it turns interception off, other requests can hang for ever.
   const faults = new Map();
-  const server = await serve(process.env.PODLAB_SITE, faults);
-  const url = `http://127.0.0.1:${server.address().port}${SUB_PATH}`;
-  const stopServer = () => server.close().closeAllConnections();
+  const { url, stopServer } = await serve(process.env.PODLAB_SITE, faults);
   // Scrollbars take room, as they do on Windows and Linux.
   const defaults = { executablePath: findChromium(), args: ["--disable-gpu"], ignoreDefaultArgs: ["--hide-scrollbars"], locale: "en-US", colorScheme: "dark" };
   const context = await chromium.launchPersistentContext("", { ...defaults, ...options });
