@@ -130,13 +130,15 @@ fn head(pen: &Pen<'_>, pod: &PodCard, width: u16) -> (Phrase, Corner) {
     let echo = echo::note(pen.picture, look, &pod.id);
     let note = if pod.mark.is_well() { echo.or(change) } else { change.or(echo) };
 
-    let reserved = match &note {
+    let short = named(&look.short_name(pod));
+    let beside_short = width.saturating_sub(short.width() + 1);
+    let reserved = match note.clone().and_then(|note| note.whole(beside_short)) {
         Some(note) => note.width() + 1,
         None if pod.traffic.answered > 0 => RATE_COLUMNS,
         None => 0,
     };
     let head = pen.pod_name(pod, Ink::Strong).whole(width.saturating_sub(reserved));
-    let mut head = head.unwrap_or_else(|| named(&look.short_name(pod)).or(named(&least)));
+    let mut head = head.unwrap_or_else(|| short.or(named(&least)));
     // The whole name is what has to be typed, but a card of one line needs its room for the rate.
     if pen.plan.density.has_details() {
         head = named(&pod.id.name).or(head);
