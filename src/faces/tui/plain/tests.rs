@@ -5,6 +5,7 @@ use podlab_app::plain::block::Block;
 use podlab_app::plain::block::{self, BlockExt};
 use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::PlainMode;
 use crate::app::{App, Start};
@@ -62,6 +63,7 @@ fn a_lesson_is_played_line_by_line() {
     assert!(learner.types(&["home"]).contains("  pending-cpu: Pending on idle nodes (solved)\n"));
 }
 
+#[slow]
 #[test]
 fn shells_editors_faults_and_screens_are_within_reach() {
     let mut learner = Learner::new();
@@ -104,6 +106,7 @@ fn shell_lines_are_printed_without_prompts_or_echo() {
     ]));
 }
 
+#[slow]
 #[test]
 fn words_follow_the_rules_of_an_exam_and_are_replayed() {
     let mut learner = Learner::new();
@@ -164,6 +167,7 @@ fn the_note_on_a_refused_manifest_is_read_out_once() {
     assert_eq!(transcript.matches("podlab: a.yaml, line 1").count(), 1, "{transcript}");
 }
 
+#[slow]
 #[test]
 fn an_account_misses_nothing_that_happens_during_one_long_wait() {
     let transcript = Learner::new().types(&["lab", "fault sigterm", "wait 20s"]);
@@ -190,6 +194,7 @@ fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
     assert!(learner.types(&["esc :storage"]).contains("[Storage]"));
 }
 
+#[slow]
 #[test]
 fn the_plain_mode_runs_a_failure_again_with_a_value_of_the_learners() {
     let lines = ["lab", "fault sigterm", "wait 20s", "protect 9", "protect 1 15", "wait 40s"];
@@ -208,6 +213,7 @@ fn assert_has(transcript: &str, expected: &[&str]) {
     }
 }
 
+#[slow]
 #[test]
 fn an_object_is_selected_by_name_broken_and_repaired() {
     let mut learner = Learner::new();
@@ -232,6 +238,7 @@ fn an_object_is_selected_by_name_broken_and_repaired() {
     assert_has(&learner.types(&["headline"]), &["wrong selector (repaired"]);
 }
 
+#[slow]
 #[test]
 fn scaling_is_undone_and_a_counter_does_not_repeat_the_headline() {
     let mut learner = Learner::new();
@@ -246,6 +253,7 @@ fn scaling_is_undone_and_a_counter_does_not_repeat_the_headline() {
     assert_has(&learner.types(&["headline"]), &["Status: web", "is Pending"]);
 }
 
+#[slow]
 #[test]
 fn headline_prints_the_status_before_the_history() {
     let mut learner = Learner::new();
@@ -265,6 +273,7 @@ fn headline_prints_the_status_before_the_history() {
     assert_has(history, &["#1 ", "wrong selector (active", "#2 ", "label node node-1"]);
 }
 
+#[slow]
 #[test]
 fn the_result_of_an_overlapping_failure_is_printed_by_the_wait_in_which_it_ends() {
     let mut learner = Learner::new();
@@ -276,6 +285,7 @@ fn the_result_of_an_overlapping_failure_is_printed_by_the_wait_in_which_it_ends(
     assert!(!learner.types(&["wait 10s"]).contains("#2 "));
 }
 
+#[slow]
 #[test]
 fn a_failure_in_a_lesson_prints_the_status_without_the_numbers_of_the_dashboard() {
     let mut learner = Learner::new();
@@ -285,6 +295,7 @@ fn a_failure_in_a_lesson_prints_the_status_without_the_numbers_of_the_dashboard(
     assert!(!printed.contains("  0: ") && !printed.contains("  9: "), "{printed}");
 }
 
+#[slow]
 #[test]
 fn the_best_fix_is_applied_and_the_failure_is_injected_again() {
     let mut learner = Learner::new();
@@ -292,6 +303,7 @@ fn the_best_fix_is_applied_and_the_failure_is_injected_again() {
     assert_has(&learner.types(&["9", "wait 40s"]), &["preStop hook", "→ 0 failed requests"]);
 }
 
+#[slow]
 #[test]
 fn a_number_does_nothing_without_a_selection_or_says_why_not() {
     let mut learner = Learner::new();
@@ -305,6 +317,7 @@ fn a_number_does_nothing_without_a_selection_or_says_why_not() {
     assert_has(&learner.types(&["2"]), &["master-2 is powered off"]);
 }
 
+#[slow]
 #[test]
 fn lessons_and_the_loop_of_bash_keep_their_words() {
     let lesson = Learner::new().types(&["pending-cpu", "objects", "9"]);

@@ -1,6 +1,7 @@
 //! What a message recommends works where it is shown. The keys are read off the screen.
 
 use podlab_scenario::load;
+use podlab_test_macros::slow;
 
 use super::LARGE;
 use super::learner::Learner;
@@ -40,6 +41,7 @@ fn recommended(text: &str) -> String {
     keys.unwrap_or_else(|| panic!("no key is recommended in\n{text}")).0.replace(" and ", " ")
 }
 
+#[slow]
 #[test]
 fn from_every_pane_the_keys_of_the_task_lead_back_and_then_on() {
     let history = "? x 'node loses power' enter wait:2s ? x home enter";

@@ -6,6 +6,7 @@ use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
 use podlab_scenario::{Language, Size, catalog, load};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LESSON, SANDBOX, SMALL, app, plain};
@@ -123,6 +124,7 @@ fn is_open(learner: &Learner, screen: ScreenName) -> bool {
     learner.app.ui.stack.contains(screen)
 }
 
+#[slow]
 #[test]
 fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
     use ScreenName as S;
@@ -146,6 +148,7 @@ fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
     }
 }
 
+#[slow]
 #[test]
 fn the_footer_of_every_screen_names_keys_that_help_and_that_quit() {
     for screen in ScreenName::ALL {

@@ -18,6 +18,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::course::Course;
 use podlab_scenario::{Language, Scenario, Size, catalog};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::learner::{Learner, Look};
 use super::web_steps::{Screens, is_core};
@@ -224,11 +225,13 @@ fn draw_all(part: usize, parts: usize) {
     }
 }
 
+#[slow]
 #[test]
 fn every_step_of_one_half_of_the_lessons_is_drawn_whole() {
     draw_all(0, 2);
 }
 
+#[slow]
 #[test]
 fn every_step_of_the_other_half_is_drawn_whole() {
     draw_all(1, 2);

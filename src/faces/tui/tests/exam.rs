@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_scenario::{Language, load};
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::mouse::{assert_shows, click, screen};
@@ -40,6 +41,7 @@ fn hosts_are_entered_and_questions_answered_with_the_mouse_alone() {
     assert_shows(&mut app, "Create the ConfigMap");
 }
 
+#[slow]
 #[test]
 fn no_screen_breaks_on_the_base_host_or_in_a_tiny_window() {
     for (_, keys) in SCREENS {

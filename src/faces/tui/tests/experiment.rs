@@ -6,6 +6,7 @@ use podlab_engine::{SimDuration, SortedSet};
 use podlab_lab::{Account, HarmKind, Programme};
 use podlab_scenario::{Language, Run, catalog, failure, load};
 use podlab_session::attempt::Attempt;
+use podlab_test_macros::slow;
 
 use super::lab::{LARGE, finish_work};
 use super::learner::Learner;
@@ -42,6 +43,7 @@ fn saved(learner: &mut Learner, keys: &str) -> String {
         .unwrap()
 }
 
+#[slow]
 #[test]
 fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     let mut learner = Learner::with(super::app(Language::English, super::plain()), (80, 24));
@@ -70,6 +72,7 @@ fn an_experiment_is_opened_from_home_changed_run_again_and_saved() {
     assert!(saved(&mut learner, "'report' enter").contains("<h1>Three ways to get SIGTERM</h1>"));
 }
 
+#[slow]
 #[test]
 fn saving_says_when_the_file_lacks_what_was_typed() {
     let mut learner = Learner::at("pod-shutdown", (160, 36));
@@ -89,6 +92,7 @@ fn opened(attempt: &str, opening: Opening) -> Learner {
     learner
 }
 
+#[slow]
 #[test]
 fn running_the_experiment_of_a_link_again_does_not_make_it_the_learners_attempt() {
     let attempt = Learner::at("pod-shutdown", (80, 24)).session().attempt_text();
@@ -98,6 +102,7 @@ fn running_the_experiment_of_a_link_again_does_not_make_it_the_learners_attempt(
     assert!(learner.app.ui.sessions_opened > sessions && learner.app.is_viewing());
 }
 
+#[slow]
 #[test]
 fn the_mistake_in_a_file_is_still_told_after_a_reload_and_when_it_is_saved() {
     let mut learner = Learner::at("pod-shutdown", (80, 24));
@@ -108,6 +113,7 @@ fn the_mistake_in_a_file_is_still_told_after_a_reload_and_when_it_is_saved() {
     shows(&mut learner, "'save' enter", &["It still has its"]);
 }
 
+#[slow]
 #[test]
 fn an_edit_that_loses_no_request_is_said_to_be_one_run() {
     let mut learner = Learner::at("pod-shutdown", (80, 24));
@@ -127,6 +133,7 @@ fn a_new_run_waits_for_the_editor_to_close() {
     shows(&mut learner, "'s'", &["# mines"]);
 }
 
+#[slow]
 #[test]
 fn an_event_in_the_timeline_leads_to_the_cluster_as_it_was() {
     let mut learner = Learner::at("pod-shutdown", (120, 36));
@@ -147,6 +154,7 @@ fn without_narration(name: &str) -> String {
     lines.map(|line| format!("{line}\n")).collect()
 }
 
+#[slow]
 #[test]
 fn the_results_of_a_file_without_narration_suggest_fixes() {
     let scenario = load("plain.yaml", &without_narration("pod-shutdown")).unwrap();
@@ -155,6 +163,7 @@ fn the_results_of_a_file_without_narration_suggest_fixes() {
     assert!(learner.screen().contains("whenUnsatisfiable"), "a suggestion is shown as YAML");
 }
 
+#[slow]
 #[test]
 fn a_lesson_shows_the_results_of_its_timeline_beside_its_story() {
     let text = without_narration("broken-service");
@@ -164,6 +173,7 @@ fn a_lesson_shows_the_results_of_its_timeline_beside_its_story() {
     shows(&mut learner, "", &["Watch this.", "200 of 1,000 requests failed", "no-endpoints"]);
 }
 
+#[slow]
 #[test]
 fn each_failure_of_the_lab_does_the_same_harms_when_it_is_saved_and_run() {
     let name = |kind: &HarmKind| format!("{kind:?}").split(' ').next().unwrap().to_owned();
@@ -203,6 +213,7 @@ fn each_failure_of_the_lab_does_the_same_harms_when_it_is_saved_and_run() {
     assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
 
+#[slow]
 #[test]
 fn an_experiment_announces_its_entries_and_keeps_every_result() {
     let mut learner = Learner::at("broken-service", (80, 24));
@@ -217,6 +228,7 @@ fn an_experiment_announces_its_entries_and_keeps_every_result() {
     shows(&mut learner, "", &["3 expectations passed.", "wrong selector", "201"]);
 }
 
+#[slow]
 #[test]
 fn what_the_learner_types_counts_in_an_experiment_until_it_is_undone() {
     let mut learner = Learner::at("broken-service", LARGE);

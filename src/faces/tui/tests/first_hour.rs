@@ -4,6 +4,7 @@
 use podlab_app::plain::block::Block;
 use podlab_scenario::{Language, LessonAction};
 use podlab_session::attempt::Attempt;
+use podlab_test_macros::slow;
 
 use super::newcomer::{hello, seen};
 use super::{LARGE, SMALL, app, plain, pressed, sandbox, showing};
@@ -18,6 +19,7 @@ fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
     showing(pressed(app, keys, SMALL), keys, expected)
 }
 
+#[slow]
 #[test]
 fn a_question_waits_although_the_goal_is_reached() {
     let mut app = hello();
@@ -34,6 +36,7 @@ fn a_question_waits_although_the_goal_is_reached() {
     assert_eq!((again.lesson().shown(), again.lesson().steps()[2].answer.unwrap().option), (3, 0));
 }
 
+#[slow]
 #[test]
 fn a_goal_does_not_take_away_an_explanation_that_is_being_read() {
     expect(
@@ -43,6 +46,7 @@ fn a_goal_does_not_take_away_an_explanation_that_is_being_read() {
     );
 }
 
+#[slow]
 #[test]
 fn a_recorded_answer_after_a_skipped_question_belongs_to_the_later_step() {
     let mut app = hello();
@@ -68,6 +72,7 @@ fn a_question_waits_in_the_plain_mode_too() {
     assert!(enter("next").contains("Step 4/5"));
 }
 
+#[slow]
 #[test]
 fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
     expect(&mut hello(), "", &["3/5 [Cluster] ‖ paused"]);
@@ -77,6 +82,7 @@ fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
     }
 }
 
+#[slow]
 #[test]
 fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     let run = "'run box --image=busybox:1.36 -- sleep 999' enter";
@@ -95,6 +101,7 @@ fn a_command_waits_for_the_one_before_it_unless_that_never_ends() {
     }
 }
 
+#[slow]
 #[test]
 fn a_fault_says_what_it_costs_and_how_to_undo_it() {
     let mut app = hello();
@@ -105,6 +112,7 @@ fn a_fault_says_what_it_costs_and_how_to_undo_it() {
     expect(&mut app, "enter", &["Done: power off master-1. To undo: ? x, then \"power on\""]);
 }
 
+#[slow]
 #[test]
 fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
@@ -116,6 +124,7 @@ fn a_started_controller_manager_counts_down_the_old_lease() {
     assert!(!expect(&mut app, "space wait:15s ? 2", &["● master-1"]).contains("none is active"));
 }
 
+#[slow]
 #[test]
 fn the_examples_of_help_can_be_paged_to_and_wide_tables_keep_their_rows() {
     let mut app = hello();
@@ -126,6 +135,7 @@ fn the_examples_of_help_can_be_paged_to_and_wide_tables_keep_their_rows() {
     expect(&mut hello(), "'get pods -o wide' enter", &["hidden: NOMINATED NODE, READINESS GATES"]);
 }
 
+#[slow]
 #[test]
 fn tab_knows_containers_labels_and_images() {
     expect(&mut hello(), "'logs -f ' tab '-c ' tab", &["logs -f greeter -c greeter"]);
@@ -162,6 +172,7 @@ fn the_load_has_a_scale_and_a_legend_and_names_stay_whole() {
     assert_eq!(shown.matches('…').count(), 3, "only the names of Pods are shortened\n{shown}");
 }
 
+#[slow]
 #[test]
 fn nothing_is_suggested_that_is_used_up() {
     expect(

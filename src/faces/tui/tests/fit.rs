@@ -9,6 +9,7 @@ use podlab_app::text;
 use podlab_scenario::spec::{Hint, ScenarioSpec};
 use podlab_scenario::text::Text;
 use podlab_scenario::{Language, catalog};
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, plain};
 use crate::screen::{BESIDE_MIN, halves, story_pane};
@@ -68,6 +69,7 @@ fn damage(source: &str, columns: usize) -> Vec<String> {
     lines
 }
 
+#[slow]
 #[test]
 fn every_text_of_every_lesson_fits() {
     let mut found = Vec::new();

@@ -7,6 +7,7 @@ use podlab_scenario::{Language, load};
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, expect, frame, plain};
 use crate::app::App;
@@ -114,6 +115,7 @@ fn looking_around_is_no_try_and_neither_is_what_the_scenario_does() {
     expect_no(&mut puzzle(), "wait:2s ; 'get pods | grep a' enter 'ls' enter wait:1s", "Not yet");
 }
 
+#[slow]
 #[test]
 fn a_command_a_file_and_a_fault_are_tries() {
     for keys in
@@ -136,6 +138,7 @@ fn the_first_part_that_fails_stays_in_sight() {
     expect(&mut app, "h ;", &["One.", "Not yet: The tea is not green."]);
 }
 
+#[slow]
 #[test]
 fn a_step_waits_for_enter_while_its_commands_are_tried() {
     let mut app = tea();
@@ -155,6 +158,7 @@ fn a_step_waits_for_enter_while_its_commands_are_tried() {
     expect_no(&mut app, "", "time limit");
 }
 
+#[slow]
 #[test]
 fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
     let mut app = tea();
@@ -163,6 +167,7 @@ fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
     expect(&mut app, "'create configmap fork' enter wait:5s", &["it lasts: 4s of 20s"]);
 }
 
+#[slow]
 #[test]
 fn a_goal_that_is_lost_says_how_and_the_way_back() {
     let late = format!("; {GREEN} enter 'create configmap plate' enter wait:31s esc");
@@ -183,6 +188,7 @@ fn a_goal_that_is_lost_says_how_and_the_way_back() {
     expect(&mut tea(), broken, &[" 1/2 ", "Failed at 0:00: The pot", "Type undo to"]);
 }
 
+#[slow]
 #[test]
 fn the_plain_mode_tells_each_reason_once_it_has_settled() {
     insta::assert_snapshot!(
@@ -284,6 +290,7 @@ fn the_palette_acts_only_on_a_target_that_was_chosen() {
     expect(&mut app, "x 'power off' enter 'node' enter", &["Done: power off node-1"]);
 }
 
+#[slow]
 #[test]
 fn the_old_lease_is_a_wait_only_for_whoever_has_started_its_next_holder() {
     let restart = "x 'stop manager' enter wait:1s x 'start manager' enter wait:2s";

@@ -4,6 +4,7 @@ use podlab_app::guidance::story_commands;
 use podlab_app::screen_name::ScreenName;
 use podlab_engine::SimDuration;
 use podlab_scenario::load;
+use podlab_test_macros::slow;
 
 use super::LARGE;
 use super::learner::Learner;
@@ -49,6 +50,7 @@ fn forward_state(learner: &Learner) -> (bool, Option<String>) {
     (story_commands::has_run(&context, FORWARD), story_commands::suggested(&context))
 }
 
+#[slow]
 #[test]
 fn right_and_enter_in_quick_succession_finish_the_first_step_and_stay_there() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -68,6 +70,7 @@ fn right_and_enter_in_quick_succession_finish_the_first_step_and_stay_there() {
     assert_eq!(learner.session().lesson().shown(), 1);
 }
 
+#[slow]
 #[test]
 fn a_command_that_fails_in_the_background_gets_no_tick_and_is_suggested_again() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -85,6 +88,7 @@ fn a_command_that_fails_in_the_background_gets_no_tick_and_is_suggested_again() 
     assert_eq!(forward_state(&learner), (true, None));
 }
 
+#[slow]
 #[test]
 fn a_command_that_was_given_up_comes_back_when_the_next_one_fails_without_it() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -107,6 +111,7 @@ fn a_step_without_suggestions_says_so() {
     sees(&mut learner, "esc right enter", "This step suggests no commands");
 }
 
+#[slow]
 #[test]
 fn a_bare_why_passes_over_mended_typos_and_objects_of_later_steps_for_nothing() {
     let mut learner = tea(&["sleep 20", "kubectl get pds", "kubectl get pods"]);
@@ -115,6 +120,7 @@ fn a_bare_why_passes_over_mended_typos_and_objects_of_later_steps_for_nothing() 
     assert_eq!(learner.session().lesson().hints_taken(), 0);
 }
 
+#[slow]
 #[test]
 fn enter_skips_the_check_that_a_goal_lasts_and_why_then_begins_at_the_next_goal() {
     let mut learner = tea(&["kubectl create ns cake", "kubectl get pds"]);
@@ -123,6 +129,7 @@ fn enter_skips_the_check_that_a_goal_lasts_and_why_then_begins_at_the_next_goal(
     sees(&mut learner, "enter alt-w alt-w", "WHY pod/pot");
 }
 
+#[slow]
 #[test]
 fn an_answer_that_only_repeats_the_error_is_free() {
     for typo in ["kubectl get pods --colour", "kubectl get pds"] {
@@ -149,6 +156,7 @@ fn the_picture_stops_blaming_a_quota_that_was_raised() {
     assert!(!side.contains("exceeded quota"), "{side}");
 }
 
+#[slow]
 #[test]
 fn a_deletion_whose_wait_was_interrupted_is_not_suggested_again() {
     let mut learner = Learner::at("sigterm", LARGE);
@@ -157,6 +165,7 @@ fn a_deletion_whose_wait_was_interrupted_is_not_suggested_again() {
     assert_eq!(story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt)), None);
 }
 
+#[slow]
 #[test]
 fn a_mistake_of_an_earlier_step_is_not_told_again_in_the_next() {
     let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
@@ -183,6 +192,7 @@ fn why_after_an_exec_into_a_pod_without_a_node_tells_what_the_pod_lacks() {
     );
 }
 
+#[slow]
 #[test]
 fn why_knows_that_a_key_was_added_to_a_config_map_which_the_container_imports() {
     let mut learner = Learner::at("crash-loop", LARGE);
@@ -215,6 +225,7 @@ fn a_hint_outlasts_an_undo_of_the_command_before_it() {
     assert!(learner.screen().contains("Hint 1"));
 }
 
+#[slow]
 #[test]
 fn a_key_for_time_can_be_repeated_with_its_question_mark() {
     let [with, without] = ["? + ? + ? +", "? + + +"].map(|keys| {
@@ -225,6 +236,7 @@ fn a_key_for_time_can_be_repeated_with_its_question_mark() {
     assert_eq!(with, without);
 }
 
+#[slow]
 #[test]
 fn why_is_free_wherever_the_story_writes_it_as_code() {
     for (say, is_free) in [
@@ -239,6 +251,7 @@ fn why_is_free_wherever_the_story_writes_it_as_code() {
     }
 }
 
+#[slow]
 #[test]
 fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
     for view in ["? t", "? 7", "? 4", "? f"] {
@@ -250,6 +263,7 @@ fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
     }
 }
 
+#[slow]
 #[test]
 fn the_countdown_of_a_lease_begins_when_etcd_has_its_majority_again() {
     let mut learner = Learner::at("ha-masters", LARGE);

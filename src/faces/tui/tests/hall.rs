@@ -2,10 +2,12 @@
 
 use podlab_scenario::{Language, Size, catalog};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::{SMALL, app, frame, plain};
 use crate::capture::picture;
 
+#[slow]
 #[test]
 fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
     let mut app = app(Language::English, plain());
@@ -34,6 +36,7 @@ fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
     }
 }
 
+#[slow]
 #[test]
 fn the_hall_has_the_list_of_failures_and_its_equipment_in_it() {
     let mut app = app(Language::English, plain());

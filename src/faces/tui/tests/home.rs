@@ -4,6 +4,7 @@ use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
 use podlab_scenario::{Language, catalog};
+use podlab_test_macros::slow;
 
 use super::mouse::{assert_shows, click, place, screen, send};
 use super::{LARGE, frame, plain};
@@ -38,6 +39,7 @@ fn the_first_frame_does_not_wait_for_the_cluster() {
     assert_shows(&mut app, "node-2");
 }
 
+#[slow]
 #[test]
 fn a_node_fails_requests_are_lost_a_pod_moves_and_it_all_begins_again() {
     let mut app = home();
@@ -55,6 +57,7 @@ fn a_node_fails_requests_are_lost_a_pod_moves_and_it_all_begins_again() {
     assert!(!screen(&mut app).contains("no answer"));
 }
 
+#[slow]
 #[test]
 fn pointing_at_a_lesson_shows_its_cluster_and_a_click_opens_it() {
     let mut app = home();
@@ -129,6 +132,7 @@ fn chapters_and_extras_unfold_and_nothing_is_locked() {
     assert_eq!(app.session().unwrap().scenario().name(), "image-pull");
 }
 
+#[slow]
 #[test]
 fn a_search_lists_the_lesson_that_teaches_a_word_first() {
     for (word, lesson) in

@@ -11,6 +11,7 @@ use podlab_app::state::scenario_folder::{FolderListing, ScenarioFile, ScenarioFo
 use podlab_app::symbols::Glyphs;
 use podlab_scenario::{Language, Scenario, Text, catalog};
 use podlab_session::Progress;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, frame, plain, showing};
@@ -92,6 +93,7 @@ fn home_begins_with_three_choices_and_nothing_else_to_choose() {
     }
 }
 
+#[slow]
 #[test]
 fn each_choice_opens_by_its_number_by_arrows_and_by_a_click() {
     for (keys, name) in [
@@ -164,6 +166,7 @@ fn a_returning_learner_reaches_the_next_lesson_with_two_keys() {
     assert_opens(&mut learner, "enter enter", "first-manifest");
 }
 
+#[slow]
 #[test]
 fn leaving_returns_to_the_page_that_lists_what_was_left() {
     for (keys, expected) in

@@ -5,6 +5,7 @@ use podlab_app::state::terminals::Terminals;
 use podlab_model::{Kind, Meta};
 use podlab_scenario::{Language, catalog};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, LESSON, SMALL, app, plain};
@@ -27,6 +28,7 @@ fn typed(learner: &Learner) -> String {
     terminal.typed().unwrap().text
 }
 
+#[slow]
 #[test]
 fn letters_are_text_with_or_without_a_stray_esc() {
     let lines = [
@@ -56,6 +58,7 @@ fn letters_are_text_with_or_without_a_stray_esc() {
     }
 }
 
+#[slow]
 #[test]
 fn the_habits_of_vim_delete_and_break_nothing() {
     let habits = [
@@ -118,6 +121,7 @@ fn only_what_was_chosen_can_be_deleted() {
     assert!(learner.press("enter").contains("deleted"));
 }
 
+#[slow]
 #[test]
 fn a_number_answers_and_enter_goes_on_but_a_step_never_goes_by_itself() {
     let mut learner = Learner::at("service", LARGE);
@@ -155,6 +159,7 @@ fn the_end_of_a_long_output_is_shown_below_the_task() {
     }
 }
 
+#[slow]
 #[test]
 fn an_editor_covers_neither_story_nor_task_and_keeps_esc() {
     for size in [SMALL, LARGE] {
@@ -194,6 +199,7 @@ fn a_narrow_terminal_has_the_story_as_a_view() {
     );
 }
 
+#[slow]
 #[test]
 fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
     let mut learner = Learner::at("pending-cpu", LARGE);
@@ -212,6 +218,7 @@ fn the_answer_of_why_unfolds_by_number_and_its_fix_costs_a_hint() {
     assert!(!learner.screen().contains("WHY"));
 }
 
+#[slow]
 #[test]
 fn why_at_the_end_of_a_longer_line_answers_beside_the_picture() {
     let mut learner = Learner::at("pending-cpu", LARGE);
@@ -228,6 +235,7 @@ fn a_lesson_that_is_only_read_has_an_empty_journal() {
     assert_eq!(learner.session().learner_inputs().count(), 0);
 }
 
+#[slow]
 #[test]
 fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
     let mut learner = Learner::at("service", (200, 50));
@@ -281,6 +289,7 @@ fn a_typed_hint_is_seen_whatever_stood_in_the_place_of_the_story() {
     }
 }
 
+#[slow]
 #[test]
 fn a_question_mark_opens_the_sheet_wherever_it_cannot_be_text() {
     for (before, opens) in [

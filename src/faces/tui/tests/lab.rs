@@ -3,6 +3,7 @@
 use podlab_app::lab::state::Shown;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 
@@ -49,6 +50,7 @@ pub(super) fn skip_to_the_end(learner: &mut Learner) {
     panic!("it does not end\n{}", learner.screen());
 }
 
+#[slow]
 #[test]
 fn the_first_failure_of_the_list_leaves_a_pod_pending() {
     let mut learner = Learner::in_lesson_like("lab", (80, 24));
@@ -62,6 +64,7 @@ fn the_first_failure_of_the_list_leaves_a_pod_pending() {
     insta::assert_snapshot!("result-80x24", learner.screen());
 }
 
+#[slow]
 #[test]
 fn a_failure_that_is_typed_at_the_prompt_is_found_in_the_list() {
     for line in ["break pending", "podlab break pending", "pending", "break"] {
@@ -72,6 +75,7 @@ fn a_failure_that_is_typed_at_the_prompt_is_found_in_the_list() {
     }
 }
 
+#[slow]
 #[test]
 fn a_typed_failure_strikes_the_target_that_follows_its_name() {
     for (line, expected) in [
@@ -86,6 +90,7 @@ fn a_typed_failure_strikes_the_target_that_follows_its_name() {
     }
 }
 
+#[slow]
 #[test]
 fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
     for keys in ["'fault NodeDown node-2' enter", "'break node-down' enter enter"] {
@@ -100,6 +105,7 @@ fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
     }
 }
 
+#[slow]
 #[test]
 fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
@@ -111,6 +117,7 @@ fn break_in_a_loop_and_other_commands_of_podlab_reach_the_shell() {
     assert!(screen.contains("this shell is inside podlab"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_cure_that_does_not_help_leaves_the_repair() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
@@ -131,6 +138,7 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
     assert!(!learner.press("? x").contains("Repair:"));
 }
 
+#[slow]
 #[test]
 fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
@@ -148,6 +156,7 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
     assert_eq!(learner.session().scenario().name(), "zero-lost");
 }
 
+#[slow]
 #[test]
 fn repairing_the_first_of_two_failures_leaves_the_second() {
     let mut learner = Learner::in_lesson_like("lab", LARGE);
@@ -167,6 +176,7 @@ fn repairing_the_first_of_two_failures_leaves_the_second() {
     assert!(!learner.press("? x").contains("Repair:"));
 }
 
+#[slow]
 #[test]
 fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
     let mut learner = Learner::in_lesson_like("sandbox", LARGE);
@@ -179,6 +189,7 @@ fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
     assert_eq!(learner.session().scenario().name(), "lab");
 }
 
+#[slow]
 #[test]
 fn while_a_question_is_open_a_failure_gives_nothing_away() {
     let mut learner = Learner::at("worker-dies", LARGE);
@@ -196,6 +207,7 @@ fn while_a_question_is_open_a_failure_gives_nothing_away() {
     assert_says(&mut learner, "would reveal the answer");
 }
 
+#[slow]
 #[test]
 fn scripted_keys_in_the_history_keep_their_effect() {
     let mut learner = Learner::at("lab", LARGE);
@@ -229,6 +241,7 @@ pub(super) fn finish_work(learner: &mut Learner) {
     learner.wait(SimDuration::from_secs(1));
 }
 
+#[slow]
 #[test]
 fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
     for (key, remark, is_still_pending) in

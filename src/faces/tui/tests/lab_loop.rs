@@ -4,6 +4,7 @@ use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
 use podlab_lab::{Programme, RunRow};
 use podlab_scenario::Run;
+use podlab_test_macros::slow;
 
 use super::lab::{LARGE, assert_says, pane, skip_to_the_end};
 use super::learner::Learner;
@@ -45,6 +46,7 @@ fn protect(failure: &str, number: usize, change: &str) -> Learner {
     learner
 }
 
+#[slow]
 #[test]
 fn a_toleration_ends_the_wait_of_a_pending_pod() {
     let mut learner = after("pending-taint");
@@ -54,6 +56,7 @@ fn a_toleration_ends_the_wait_of_a_pending_pod() {
     assert_says(&mut learner, "no Pod stayed Pending");
 }
 
+#[slow]
 #[test]
 fn a_hook_makes_sigterm_harmless_and_the_list_remembers_that() {
     let mut learner = protect("sigterm", 1, "Run 2: preStop.sleep.seconds: 10");
@@ -64,21 +67,25 @@ fn a_hook_makes_sigterm_harmless_and_the_list_remembers_that() {
     assert_says(&mut learner, "A Pod gets SIGTERM no impact");
 }
 
+#[slow]
 #[test]
 fn a_probe_keeps_a_broken_release_away_from_its_service() {
     protect("broken-release", 1, "Run 2: readinessProbe");
 }
 
+#[slow]
 #[test]
 fn a_claim_keeps_the_file_that_an_empty_dir_loses() {
     protect("emptydir-lost", 1, "Run 2: persistentvolumeclaim/lab-notes");
 }
 
+#[slow]
 #[test]
 fn a_larger_quota_has_room_for_as_many_replicas_as_before() {
     protect("quota-full", 1, "Run 2: resourcequota/shop pods");
 }
 
+#[slow]
 #[test]
 fn a_protection_follows_the_preparation_that_would_overwrite_it() {
     let mut learner = protect("sigterm-ignored", 1, "Run 2: command");
@@ -88,6 +95,7 @@ fn a_protection_follows_the_preparation_that_would_overwrite_it() {
     assert!(runs(&learner, "sigterm-ignored")[2].is_harmless);
 }
 
+#[slow]
 #[test]
 fn the_arrows_change_the_value_of_a_protection() {
     let mut learner = after("sigterm");
@@ -99,6 +107,7 @@ fn the_arrows_change_the_value_of_a_protection() {
     assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 6");
 }
 
+#[slow]
 #[test]
 fn an_edit_is_no_failure_and_counts_in_the_next_run() {
     let mut learner = after("sigterm");
@@ -113,6 +122,7 @@ fn an_edit_is_no_failure_and_counts_in_the_next_run() {
     assert_says(&mut learner, "Run 2: replicas: 3");
 }
 
+#[slow]
 #[test]
 fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
     let mut learner = after("broken-release");
@@ -124,6 +134,7 @@ fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
     assert_eq!(runs(&learner, "broken-release")[1].size, 0);
 }
 
+#[slow]
 #[test]
 fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let mut learner = protect("sigterm", 1, "preStop");
@@ -141,6 +152,7 @@ fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     assert!(outcome.requests_sent > 0 && outcome.requests_lost.own == 0, "{text}");
 }
 
+#[slow]
 #[test]
 fn a_repair_is_not_taken_for_an_edit_that_would_spare_the_next_run() {
     let mut learner = after("sigterm-ignored");
@@ -153,6 +165,7 @@ fn a_repair_is_not_taken_for_an_edit_that_would_spare_the_next_run() {
     assert!(!runs(&learner, "sigterm-ignored")[1].is_harmless);
 }
 
+#[slow]
 #[test]
 fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
     let mut learner = after("sigterm");
@@ -164,6 +177,7 @@ fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
     assert_says(&mut learner, "+ topologySpreadConstraints:");
 }
 
+#[slow]
 #[test]
 fn the_teachers_repair_reaches_a_seat_that_has_reloaded_since_its_failure() {
     use podlab_app::lab::state::Lab;
@@ -188,6 +202,7 @@ fn the_teachers_repair_reaches_a_seat_that_has_reloaded_since_its_failure() {
     assert_eq!(target_port_after(Deed::RepairLast), (usual, false));
 }
 
+#[slow]
 #[test]
 fn why_does_not_take_a_failed_command_of_the_lab_for_the_learners() {
     let learner = after("volume-full");

@@ -1,6 +1,7 @@
 //! The shell grows for a long output, and gives the room back.
 
 use podlab_app::state::terminals::Terminals;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
@@ -21,6 +22,7 @@ pub(super) fn can_be_read(learner: &mut Learner, first_line: u64) -> bool {
     is_whole || 3 * shell_rows(learner) >= 2 * learner.size.1
 }
 
+#[slow]
 #[test]
 fn a_description_takes_all_rows_but_those_of_the_task_until_esc_is_pressed() {
     for size in [SMALL, LARGE] {
@@ -43,6 +45,7 @@ fn a_description_takes_all_rows_but_those_of_the_task_until_esc_is_pressed() {
     }
 }
 
+#[slow]
 #[test]
 fn an_output_that_is_a_little_too_long_takes_only_the_rows_that_it_needs() {
     let mut learner = Learner::at("sandbox", LARGE);
@@ -55,6 +58,7 @@ fn an_output_that_is_a_little_too_long_takes_only_the_rows_that_it_needs() {
     assert!(learner.panes().shell.contains("seq 16"));
 }
 
+#[slow]
 #[test]
 fn a_change_a_watch_a_hint_and_clear_each_give_the_room_back() {
     let keys =
@@ -69,6 +73,7 @@ fn a_change_a_watch_a_hint_and_clear_each_give_the_room_back() {
     }
 }
 
+#[slow]
 #[test]
 fn enter_shows_the_story_again_before_it_leaves_a_step() {
     let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
@@ -80,6 +85,7 @@ fn enter_shows_the_story_again_before_it_leaves_a_step() {
     assert!(learner.press("enter").contains("Second words"));
 }
 
+#[slow]
 #[test]
 fn the_last_output_is_searched_and_what_was_found_stays_in_view_while_one_types() {
     let mut learner = Learner::at("sandbox", SMALL);
@@ -95,6 +101,7 @@ fn the_last_output_is_searched_and_what_was_found_stays_in_view_while_one_types(
     assert!(learner.press("ctrl-u ctrl-f 'tea' enter").contains("does not contain this text"));
 }
 
+#[slow]
 #[test]
 fn the_footer_of_a_search_does_not_say_that_enter_runs_the_text() {
     let mut learner = Learner::at("sandbox", SMALL);
@@ -103,6 +110,7 @@ fn the_footer_of_a_search_does_not_say_that_enter_runs_the_text() {
     assert!(screen.contains("enter search") && !screen.contains("enter run"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn on_a_node_each_output_counts_by_itself() {
     let mut learner = Learner::in_lesson_like("sandbox", LARGE);
@@ -116,6 +124,7 @@ fn on_a_node_each_output_counts_by_itself() {
     assert!(shell_rows(&learner) == usual && !screen.contains("more lines above"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_command_that_fills_its_row_stays_apart_from_its_output() {
     let mut learner = Learner::at("sandbox", SMALL);

@@ -2,6 +2,7 @@
 
 use podlab_app::symbols::Meaning;
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, frame, plain, sandbox};
 use crate::app::App;
@@ -31,6 +32,7 @@ fn the_message_of_a_limit_leaves_prompt_clock_and_keys_in_view() {
     insta::assert_snapshot!("limit-120x36", shown(LARGE));
 }
 
+#[slow]
 #[test]
 fn the_bars_below_a_long_message_are_as_without_it() {
     let bars = |app: &mut App| -> Vec<String> {
@@ -60,6 +62,7 @@ fn every_row_of_a_long_message_has_the_background_of_a_bar() {
     }
 }
 
+#[slow]
 #[test]
 fn a_click_selects_the_row_that_was_drawn_above_a_long_message() {
     let mut app = sandbox(plain(), Language::English);

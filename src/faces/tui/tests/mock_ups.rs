@@ -5,6 +5,7 @@ use insta::assert_snapshot;
 use podlab_app::state::preferences::Motion;
 use podlab_app::symbols::Glyphs;
 use podlab_scenario::catalog;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
@@ -32,12 +33,14 @@ fn solved_until(lesson: &str, last: &str) -> Learner {
     panic!("no line of {lesson} begins with {last}");
 }
 
+#[slow]
 #[test]
 fn a_first_pod_appears_on_its_node() {
     let mut learner = solved_until("hello-pod", "kubectl run");
     assert_snapshot!("01-first-pod", learner.press("wait:5s"));
 }
 
+#[slow]
 #[test]
 fn a_service_sends_to_the_wrong_port_at_each_size_with_the_sheet_and_in_ascii() {
     let mut learner = after("service", &["kubectl delete pods -l app=web", "wait-goal 60s", ""]);
@@ -57,6 +60,7 @@ fn a_service_sends_to_the_wrong_port_at_each_size_with_the_sheet_and_in_ascii() 
     assert_snapshot!("12-keys", learner.press("? left up"));
 }
 
+#[slow]
 #[test]
 fn a_rollout_has_a_ruler_and_then_its_cost_is_charted() {
     let mut learner = after("zero-lost", &[]);
@@ -77,6 +81,7 @@ fn a_rollout_has_a_ruler_and_then_its_cost_is_charted() {
     assert_snapshot!("08-requests-chart", learner.screen());
 }
 
+#[slow]
 #[test]
 fn a_disk_is_still_attached_to_a_dead_node() {
     let mut learner = solved_until("disk-elsewhere", "fault");
@@ -85,6 +90,7 @@ fn a_disk_is_still_attached_to_a_dead_node() {
     assert_snapshot!("04-disk-on-dead-node", learner.press("wait:4s"));
 }
 
+#[slow]
 #[test]
 fn a_quota_shows_who_fills_it() {
     let first = "kubectl create quota small --hard=pods=2 -n trial";
@@ -93,6 +99,7 @@ fn a_quota_shows_who_fills_it() {
     assert_snapshot!("05-quota", learner.screen());
 }
 
+#[slow]
 #[test]
 fn the_control_plane_opens_when_a_machine_of_it_is_off() {
     let mut learner = solved_until("ha-masters", "fault");
@@ -101,6 +108,7 @@ fn the_control_plane_opens_when_a_machine_of_it_is_off() {
     assert_snapshot!("06-control-plane", learner.screen());
 }
 
+#[slow]
 #[test]
 fn the_messages_of_a_command_are_a_sequence_diagram() {
     let mut learner =
@@ -108,6 +116,7 @@ fn the_messages_of_a_command_are_a_sequence_diagram() {
     assert_snapshot!("09-who-talked-to-whom", learner.press("? 5"));
 }
 
+#[slow]
 #[test]
 fn the_answer_of_why_stands_beside_the_picture() {
     let mut learner =
@@ -115,6 +124,7 @@ fn the_answer_of_why_stands_beside_the_picture() {
     assert_snapshot!("10-why", learner.screen());
 }
 
+#[slow]
 #[test]
 fn a_crowded_cluster_has_marks_for_its_pods() {
     let text = catalog::sandbox().unwrap().text.replacen("count: 3,", "count: 12,", 1);
@@ -129,6 +139,7 @@ fn a_crowded_cluster_has_marks_for_its_pods() {
     assert_snapshot!("13-crowded", learner.press("? q wait:4s"));
 }
 
+#[slow]
 #[test]
 fn an_ingress_leads_to_its_services_beside_a_question() {
     let mut learner = solved_until("opening-the-door", "kubectl create ingress");

@@ -13,6 +13,7 @@ use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_scenario::Language;
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use crate::app::{App, Start};
 use crate::capture::picture;
@@ -175,6 +176,7 @@ const SCREENS: [(&str, &str); 33] = [
     ("compare", "f"),
 ];
 
+#[slow]
 #[test]
 fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
     for (name, keys) in SCREENS {
@@ -193,6 +195,7 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
     }
 }
 
+#[slow]
 #[test]
 fn every_screen_draws_behind_the_prompt_of_a_low_terminal() {
     for (_, keys) in SCREENS {
@@ -204,6 +207,7 @@ fn every_screen_draws_behind_the_prompt_of_a_low_terminal() {
     }
 }
 
+#[slow]
 #[test]
 fn screens_stay_as_they_were_seen() {
     // Screens with many times and numbers have no snapshots, since every changed delay would break
@@ -218,6 +222,7 @@ fn screens_stay_as_they_were_seen() {
     insta::assert_snapshot!("home-120x36", home(LARGE));
 }
 
+#[slow]
 #[test]
 fn ascii_terminals_get_ascii_and_no_colour_means_none() {
     let theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
@@ -237,6 +242,7 @@ fn ascii_terminals_get_ascii_and_no_colour_means_none() {
     }
 }
 
+#[slow]
 #[test]
 fn chinese_keeps_its_columns() {
     for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
@@ -256,12 +262,14 @@ fn a_pod_can_be_deleted_from_the_table() {
     assert!(shown.contains("deleted"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn the_owner_tree_leads_from_a_pod_to_its_job() {
     let shown = seen("; 'create job a --image=nginx' enter esc > > 3 o", LARGE);
     assert!(shown.contains(" Job a ") && shown.contains("└─ Pod a-"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn the_end_of_a_pod_is_told_moment_by_moment() {
     let deletes = "; 'delete pod --all --wait=false' enter esc > > > > > > t";
@@ -325,6 +333,7 @@ fn a_load_is_shown_with_its_scheme() {
     assert!(shown.contains("https://web.default"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn looking_back_changes_nothing_and_rewinding_does() {
     let mut app = sandbox(plain(), Language::English);
@@ -339,6 +348,7 @@ fn looking_back_changes_nothing_and_rewinding_does() {
     assert!(!app.session().unwrap().is_in_the_past());
 }
 
+#[slow]
 #[test]
 fn two_futures_are_compared_where_they_differ() {
     let mut app = sandbox(plain(), Language::English);
@@ -444,6 +454,7 @@ fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
     assert!(shown.contains(" get ns") && shown.contains("kube-system"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn what_happened_is_told_in_plain_sentences() {
     let mut app = sandbox(plain(), Language::English);

@@ -3,6 +3,7 @@
 use podlab_app::target::Gesture;
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 use ratatui::layout::Position;
 
 use super::newcomer::hello;
@@ -53,6 +54,7 @@ fn in_sandbox(keys: &str) -> App {
     app
 }
 
+#[slow]
 #[test]
 fn a_command_of_the_story_goes_to_the_prompt_and_the_next_click_runs_it() {
     let mut app = hello();
@@ -74,6 +76,7 @@ fn a_click_on_the_task_answers_no_question() {
     assert!(app.session().unwrap().lesson().shown_question().is_some());
 }
 
+#[slow]
 #[test]
 fn a_node_is_selected_asked_and_broken() {
     let mut app = in_sandbox("2");
@@ -92,6 +95,7 @@ fn a_node_is_selected_asked_and_broken() {
     assert_shows(&mut app, "NotReady");
 }
 
+#[slow]
 #[test]
 fn tabs_rows_and_the_way_home_lead_where_they_say() {
     let mut app = in_sandbox("");
@@ -149,6 +153,7 @@ fn a_drag_over_text_copies_it_without_the_pane_beside_it() {
     assert!(!screen(&mut app).contains("Click the command again"), "the drag was no click");
 }
 
+#[slow]
 #[test]
 fn after_a_drag_each_terminal_is_told_its_own_way_to_copy() {
     let mut app = hello();
@@ -166,6 +171,7 @@ fn after_a_drag_each_terminal_is_told_its_own_way_to_copy() {
     }
 }
 
+#[slow]
 #[test]
 fn whatever_can_be_clicked_leaves_a_screen_that_can_be_drawn() {
     for (name, keys) in SCREENS {

@@ -2,6 +2,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_scenario::Unmet;
+use podlab_test_macros::slow;
 
 use super::LARGE;
 use super::learner::Learner;
@@ -82,6 +83,7 @@ fn assert_variations(lesson: &str, cases: &[(&str, &str, End)]) {
     }
 }
 
+#[slow]
 #[test]
 fn each_request_for_web_passes_or_is_explained() {
     let too_large = Mistake("still-too-large");
@@ -89,6 +91,7 @@ fn each_request_for_web_passes_or_is_explained() {
     assert_ends("pending-cpu", &[], "kubectl set resources deploy web --requests=cpu={}", &cases);
 }
 
+#[slow]
 #[test]
 fn each_request_for_reports_passes_or_is_explained() {
     let surge = Surge("reports");
@@ -101,6 +104,7 @@ fn each_request_for_reports_passes_or_is_explained() {
     );
 }
 
+#[slow]
 #[test]
 fn each_request_within_the_quota_passes_or_is_explained() {
     let way = ["kubectl create quota small --hard=pods=2 -n trial", "wait-goal 10s"];
@@ -109,6 +113,7 @@ fn each_request_within_the_quota_passes_or_is_explained() {
     assert_ends("quota", &way, command, &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_pod() {
     let cases = [
@@ -124,6 +129,7 @@ fn variations_of_the_first_pod() {
     assert_variations("first-pod", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_manifest() {
     let cases = [
@@ -134,6 +140,7 @@ fn variations_of_the_first_manifest() {
     assert_variations("first-manifest", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_deployment() {
     let cases = [
@@ -144,6 +151,7 @@ fn variations_of_the_first_deployment() {
     assert_variations("first-deployment", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_service() {
     let cases = [
@@ -154,6 +162,7 @@ fn variations_of_the_first_service() {
     assert_variations("first-service", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_config() {
     let cases = [
@@ -164,6 +173,7 @@ fn variations_of_the_first_config() {
     assert_variations("first-config", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_volume() {
     let cases = [
@@ -175,6 +185,7 @@ fn variations_of_the_first_volume() {
     assert_variations("first-volume", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_first_rollout() {
     let cases = [
@@ -185,6 +196,7 @@ fn variations_of_the_first_rollout() {
     assert_variations("first-rollout", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_capstone() {
     let cases = [
@@ -194,6 +206,7 @@ fn variations_of_the_capstone() {
     assert_variations("capstone-guestbook", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_signal_handler() {
     let cases = [
@@ -205,6 +218,7 @@ fn variations_of_the_signal_handler() {
     assert_variations("sigterm", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_service() {
     let cases = [
@@ -215,6 +229,7 @@ fn variations_of_the_service() {
     assert_variations("service", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_volume() {
     let cases = [
@@ -225,6 +240,7 @@ fn variations_of_the_volume() {
     assert_variations("volume", &cases);
 }
 
+#[slow]
 #[test]
 fn variations_of_the_master_failures() {
     let cases = [

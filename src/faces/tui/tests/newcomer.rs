@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use podlab_scenario::{Language, LessonAction, catalog};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, plain, pressed, sandbox};
 use crate::app::App;
@@ -13,6 +14,7 @@ pub(super) fn seen(keys: &str, size: (u16, u16)) -> String {
     pressed(&mut sandbox(plain(), Language::English), keys, size)
 }
 
+#[slow]
 #[test]
 fn a_hint_fits_the_cluster_although_time_was_paused_before_its_step() {
     let mut app = hello();
@@ -21,12 +23,14 @@ fn a_hint_fits_the_cluster_although_time_was_paused_before_its_step() {
     assert!(shown.contains("The flag --restart sets the policy"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn kubectl_can_be_typed_at_once() {
     let shown = seen("'kubectl get nodes' enter", LARGE);
     assert!(shown.contains(" kubectl get nodes") && shown.contains("ROLES"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_command_runs_with_and_without_the_word_kubectl() {
     for line in ["kubectl get nodes", "k get nodes", "get nodes"] {
@@ -35,6 +39,7 @@ fn a_command_runs_with_and_without_the_word_kubectl() {
     }
 }
 
+#[slow]
 #[test]
 fn esc_does_not_throw_away_what_was_written() {
     let after = |keys: &str| seen(&format!("{keys} 'clear; cat note' enter"), LARGE);
@@ -64,6 +69,7 @@ fn whoever_types_while_time_stands_still_is_told_and_can_let_it_run() {
     assert!(!app.session().unwrap().pace().is_paused());
 }
 
+#[slow]
 #[test]
 fn an_editor_and_a_watch_end_while_time_stands_still() {
     for (begins, ends, says) in [
@@ -95,6 +101,7 @@ fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
     assert!(shown.lines().next().unwrap().contains("[Cluster]"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
@@ -127,6 +134,7 @@ pub(super) fn first_lesson(keys: &str, size: (u16, u16)) -> String {
 
 static HELLO: OnceLock<Session> = OnceLock::new();
 
+#[slow]
 #[test]
 fn the_prompt_offers_the_next_command_of_the_story() {
     let run = "kubectl run hello --image=nginx:1.27";
@@ -139,12 +147,14 @@ fn the_prompt_offers_the_next_command_of_the_story() {
     }
 }
 
+#[slow]
 #[test]
 fn what_never_happened_is_offered_again() {
     let shown = first_lesson("1 enter ? > esc right enter ? > { r", SMALL);
     assert!(shown.contains(" kubectl run hello --image=nginx:1.27  ("), "{shown}");
 }
 
+#[slow]
 #[test]
 fn the_story_stays_beside_or_above_the_editor() {
     let keys = "'vi note' enter";
@@ -164,6 +174,7 @@ fn a_small_screen_shows_the_pods_beside_the_story() {
     assert!(shown.contains("[✘ greeter") && shown.contains("CrashLoopBackOff"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn why_tells_the_way_of_a_pod_in_plain_sentences() {
     let shown = first_lesson("? w ? w 4 enter", (240, 90));
@@ -172,6 +183,7 @@ fn why_tells_the_way_of_a_pod_in_plain_sentences() {
     }
 }
 
+#[slow]
 #[test]
 fn a_quota_says_whom_it_refuses() {
     let quota = "'create quota small --hard=pods=3' enter ? > > esc";

@@ -5,6 +5,7 @@ use std::sync::{Arc, LazyLock};
 use podlab_app::guidance::statements::is_command;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, app, expect, plain};
@@ -61,6 +62,7 @@ fn a_command_may_begin_with_variables() {
     assert!(!is_command("A=1 B=2") && !is_command("expr: a=1 kubectl get"));
 }
 
+#[slow]
 #[test]
 fn the_commands_for_a_node_are_suggested_at_its_prompt() {
     let mut app = logged_in();
@@ -76,6 +78,7 @@ fn the_commands_for_a_node_are_not_suggested_on_the_workstation() {
     assert!(!shown.contains("$ cat /etc/hostname"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_later_step_suggests_its_own_login() {
     let mut app = logged_in();
@@ -83,6 +86,7 @@ fn a_later_step_suggests_its_own_login() {
     expect(&mut app, "right enter", &["# touch again  (right"]);
 }
 
+#[slow]
 #[test]
 fn a_command_on_a_node_has_no_tick_when_a_later_step_asks_for_it_again() {
     let text = VISITS.replace("touch again", "cat /etc/hostname");
@@ -96,6 +100,7 @@ fn a_command_on_a_node_has_no_tick_when_a_later_step_asks_for_it_again() {
     assert!(learner.press(visit).contains(ticked), "{}", learner.screen());
 }
 
+#[slow]
 #[test]
 fn a_learner_who_is_still_logged_in_goes_on_there() {
     let mut app = logged_in();
@@ -111,6 +116,7 @@ fn keys_of_other_screens_never_type_into_the_shell_of_a_node() {
     expect(&mut app, "f3", &["[1 ", "# cat /etc/hostname  (right"]);
 }
 
+#[slow]
 #[test]
 fn the_end_lists_what_has_changed_something_also_on_a_node() {
     let mut app = app(Language::English, plain());

@@ -2,6 +2,7 @@
 
 use podlab_engine::SimDuration;
 use podlab_scenario::load;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL};
@@ -43,6 +44,7 @@ fn assert_in_order(story: &str, texts: &[&str]) {
     assert!(places[0].is_some() && places.is_sorted(), "{texts:?}\n{story}");
 }
 
+#[slow]
 #[test]
 fn the_advice_against_a_blocked_rollout_works() {
     let mut learner = Learner::at("pending-cpu", SMALL);
@@ -57,6 +59,7 @@ fn the_advice_against_a_blocked_rollout_works() {
     assert!(learner.session().lesson().is_solved(), "{}", learner.screen());
 }
 
+#[slow]
 #[test]
 fn the_latest_hint_starts_from_the_cause_unless_it_is_a_puzzle() {
     for (puzzle, is_told) in [("puzzle: false", true), ("puzzle: true", false)] {
@@ -72,6 +75,7 @@ fn the_latest_hint_starts_from_the_cause_unless_it_is_a_puzzle() {
     }
 }
 
+#[slow]
 #[test]
 fn a_hint_is_dated_after_a_change_but_not_after_a_look() {
     let mut learner = Learner::of(load("tea.yaml", TEA).unwrap().into(), LARGE);
@@ -87,6 +91,7 @@ fn a_hint_is_dated_after_a_change_but_not_after_a_look() {
     assert_in_order(&learner.panes().story, &texts);
 }
 
+#[slow]
 #[test]
 fn a_new_hint_comes_after_a_warning() {
     let mut learner = Learner::of(load("tea.yaml", TEA).unwrap().into(), LARGE);
@@ -94,6 +99,7 @@ fn a_new_hint_comes_after_a_warning() {
     assert_in_order(&learner.panes().story, &["Cake is no drink.", "Hint 1", "Look closely."]);
 }
 
+#[slow]
 #[test]
 fn a_script_check_shows_its_error_and_then_that_it_runs_again() {
     let mut learner = Learner::at("capstone-guestbook", SMALL);
@@ -111,6 +117,7 @@ fn a_script_check_shows_its_error_and_then_that_it_runs_again() {
     assert!(task.contains("Checking") && !task.contains("readinessProbe"), "{task}");
 }
 
+#[slow]
 #[test]
 fn commands_count_inside_a_login_where_hint_works_too() {
     let mut learner = Learner::at("audit", LARGE);
@@ -131,6 +138,7 @@ fn commands_count_inside_a_login_where_hint_works_too() {
     assert!(!learner.screen().contains("not found"));
 }
 
+#[slow]
 #[test]
 fn a_full_width_digit_answers_a_question() {
     let mut learner = Learner::at("pending-cpu", LARGE);
@@ -138,6 +146,7 @@ fn a_full_width_digit_answers_a_question() {
     assert!(learner.session().lesson().steps()[0].answer.is_some());
 }
 
+#[slow]
 #[test]
 fn the_prompt_leads_out_of_a_mistyped_image_and_a_missing_forward() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -148,6 +157,7 @@ fn the_prompt_leads_out_of_a_mistyped_image_and_a_missing_forward() {
     assert!(screen.contains("podlab: ") && screen.contains("port-forward shop 8080"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_command_does_not_queue_behind_a_blocked_drain() {
     let mut learner = Learner::at("drain", LARGE);

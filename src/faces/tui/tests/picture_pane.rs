@@ -1,6 +1,7 @@
 //! The picture in the app: selecting in it, looking back, and what a lesson keeps out of it.
 
 use podlab_scenario::{Language, catalog};
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::subject::{LARGE_PANE, assert_drawn};
@@ -26,6 +27,7 @@ spec:
     task: {points: 1, competency: CKA/storage/claims}
 "#;
 
+#[slow]
 #[test]
 fn a_service_is_selected_with_the_arrows_and_asked_why() {
     let shown = seen("2 left up", LARGE);
@@ -42,6 +44,7 @@ fn the_control_plane_and_the_system_open_while_they_are_selected() {
     assert!(seen("2 end", LARGE).contains("coredns"));
 }
 
+#[slow]
 #[test]
 fn the_past_and_each_branch_of_a_fork_have_their_own_picture() {
     let mut app = sandbox(plain(), Language::English);
@@ -56,6 +59,7 @@ fn the_past_and_each_branch_of_a_fork_have_their_own_picture() {
     assert!(after("f tab esc 2").contains("3 of 3 ready"));
 }
 
+#[slow]
 #[test]
 fn an_exam_shows_only_symptoms() {
     let shown = |assessment: &str| {
@@ -71,6 +75,7 @@ fn an_exam_shows_only_symptoms() {
     assert!(exam.contains("[Pending") && !exam.contains("no room"), "{exam}");
 }
 
+#[slow]
 #[test]
 fn a_step_that_is_done_keeps_the_secret_of_the_puzzle_after_it() {
     let shown = |is_puzzle: bool| {
@@ -91,6 +96,7 @@ fn a_step_that_is_done_keeps_the_secret_of_the_puzzle_after_it() {
     }
 }
 
+#[slow]
 #[test]
 fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
     let mut learner = Learner::of(catalog::sandbox().unwrap(), LARGE);
@@ -99,6 +105,7 @@ fn a_pod_that_has_the_name_of_a_deleted_one_is_not_marked_as_gone() {
     assert!(shown.contains(" box ") && !shown.contains("gone"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_narrow_picture_says_in_a_whole_word_that_a_service_is_missing() {
     let mut learner = Learner::at("service", super::SMALL);
@@ -107,6 +114,7 @@ fn a_narrow_picture_says_in_a_whole_word_that_a_service_is_missing() {
     assert!(side.contains("✘ missing"), "{side}");
 }
 
+#[slow]
 #[test]
 fn a_reason_is_shown_only_after_the_guess() {
     let mut learner = Learner::at("quota", LARGE);
@@ -124,6 +132,7 @@ fn a_reason_is_shown_only_after_the_guess() {
     assert!(side.trim_end().lines().last().unwrap().contains("hello"), "{side}");
 }
 
+#[slow]
 #[test]
 fn a_pod_that_a_restarted_kubelet_refuses_is_reported_with_the_time_of_its_end() {
     let mut learner = Learner::in_lesson_like("empty-sandbox", LARGE);

@@ -3,6 +3,7 @@
 use podlab_app::state::terminals::Terminals;
 use podlab_engine::SortedSet;
 use podlab_scenario::catalog;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 
@@ -47,6 +48,7 @@ fn after(place: (&str, &str), keys: &str) -> String {
     at(place).press(keys).replace(|it: char| it.is_ascii_digit(), "")
 }
 
+#[slow]
 #[test]
 fn the_keys_of_footers_work_with_their_space() {
     for place in PLACES {
@@ -58,6 +60,7 @@ fn the_keys_of_footers_work_with_their_space() {
     }
 }
 
+#[slow]
 #[test]
 fn the_keys_of_stories_and_messages_work_with_their_space() {
     let messages = include_str!("../../../../assets/locales/en.ftl");
@@ -69,6 +72,7 @@ fn the_keys_of_stories_and_messages_work_with_their_space() {
     }
 }
 
+#[slow]
 #[test]
 fn the_shell_never_gets_the_rest_of_a_word() {
     for (keys, expected) in [
@@ -90,6 +94,7 @@ fn the_shell_never_gets_the_rest_of_a_word() {
     }
 }
 
+#[slow]
 #[test]
 fn help_costs_no_hint_when_it_is_typed_as_the_footer_prints_it() {
     for (keys, hints) in [
@@ -105,6 +110,7 @@ fn help_costs_no_hint_when_it_is_typed_as_the_footer_prints_it() {
     }
 }
 
+#[slow]
 #[test]
 fn a_space_by_itself_still_pauses_also_in_a_view() {
     for place in &PLACES[..2] {

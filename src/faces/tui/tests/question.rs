@@ -1,6 +1,7 @@
 //! A prediction: the learner guesses, the cluster answers, and only then the story explains.
 
 use podlab_scenario::load;
+use podlab_test_macros::slow;
 
 use super::LARGE;
 use super::learner::Learner;
@@ -79,6 +80,7 @@ fn after_guessing(option: &str) -> Learner {
     learner
 }
 
+#[slow]
 #[test]
 fn the_reply_and_the_explanation_wait_until_the_goal_is_reached() {
     let mut learner = after_guessing("A Pod");
@@ -101,6 +103,7 @@ fn the_number_on_the_screen_chooses_the_option_beside_it() {
     assert!(learner.session().lesson().steps()[0].answer.unwrap().is_right);
 }
 
+#[slow]
 #[test]
 fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
     let mut learner = after_guessing("A Service");
@@ -135,6 +138,7 @@ fn neither_a_colon_nor_the_prompt_points_past_an_open_question() {
     assert!(learner.press("1 enter").contains("$ kubectl create namespace tea  (right"));
 }
 
+#[slow]
 #[test]
 fn without_a_goal_the_answer_waits_for_the_change_that_was_predicted() {
     let mut learner = without_goal(LARGE);
@@ -148,6 +152,7 @@ fn without_a_goal_the_answer_waits_for_the_change_that_was_predicted() {
     assert!(after.contains("Not quite") && after.contains("Press enter to continue"), "{after}");
 }
 
+#[slow]
 #[test]
 fn the_answer_waits_for_a_look_that_is_meant_to_fail() {
     let look = "\n          kubectl get pod cup -n tea\n    fails: [cup]\n    predict:";
@@ -164,6 +169,7 @@ fn the_answer_waits_for_a_look_that_is_meant_to_fail() {
     assert!(after.contains("Every namespace"), "{after}");
 }
 
+#[slow]
 #[test]
 fn a_wrong_guess_is_corrected_also_if_its_commands_are_skipped() {
     let mut learner = without_goal((120, 50));
@@ -177,6 +183,7 @@ fn a_wrong_guess_is_corrected_also_if_its_commands_are_skipped() {
     assert!(last.contains("Not quite"), "{last}");
 }
 
+#[slow]
 #[test]
 fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_step() {
     let mut learner = without_goal((120, 50));
@@ -189,6 +196,7 @@ fn a_slip_while_setting_the_scene_gives_away_neither_the_answer_nor_the_next_ste
     );
 }
 
+#[slow]
 #[test]
 fn the_answer_is_not_told_beside_a_trial_that_lacks_its_scene() {
     let mut learner = without_goal((120, 50));

@@ -7,6 +7,7 @@ use podlab_app::locale::Locale;
 use podlab_app::plain::block::Block;
 use podlab_app::wording::reference;
 use podlab_scenario::{Language, glossary};
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, sandbox};
@@ -27,6 +28,7 @@ fn example(name: &str) -> String {
     glossary::named(name).unwrap().example().unwrap()
 }
 
+#[slow]
 #[test]
 fn an_entry_takes_the_place_of_the_story_until_enter_has_paged_through_it() {
     let mut learner = in_lesson(LARGE);
@@ -51,6 +53,7 @@ fn a_term_of_the_story_is_underlined_and_opens_its_entry() {
     assert!(learner.click("Service, and").contains("DOCS Service"));
 }
 
+#[slow]
 #[test]
 fn the_key_lists_the_terms_of_the_step_first_and_closes_the_list_again() {
     let mut learner = Learner::at("naked-pod", SMALL);
@@ -59,6 +62,7 @@ fn the_key_lists_the_terms_of_the_step_first_and_closes_the_list_again() {
     assert!(!learner.press("? /").contains("DOCS"));
 }
 
+#[slow]
 #[test]
 fn an_example_is_saved_by_a_flag_or_pasted_into_the_editor_by_a_click() {
     let mut learner = in_lesson((120, 60));

@@ -9,6 +9,7 @@ use podlab_app::state::lesson_list::{LessonList, LessonListExt};
 use podlab_engine::{Seed, SimDuration};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Language, Lesson, catalog};
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, suggestions};
@@ -86,6 +87,7 @@ impl Device {
     }
 }
 
+#[slow]
 #[test]
 fn a_lesson_that_needed_hints_comes_back_the_next_day_and_its_task_masters_it() {
     let mut device = Device::with_solved(&[("first-service", 2)]);
@@ -102,6 +104,7 @@ fn a_lesson_that_needed_hints_comes_back_the_next_day_and_its_task_masters_it() 
     assert_eq!(device.learner.app.lesson_list().progress.scenarios.len(), 1);
 }
 
+#[slow]
 #[test]
 fn the_three_choices_offer_a_due_review_with_one_key() {
     let mut device = Device::with_solved(&[("first-service", 2)]);
@@ -114,6 +117,7 @@ fn the_three_choices_offer_a_due_review_with_one_key() {
     assert!(device.learner.session().scenario().name().starts_with("review-"));
 }
 
+#[slow]
 #[test]
 fn cards_are_counted_and_the_last_one_sums_up_the_review() {
     let mut device = Device::with_solved(&[("first-service", 2), ("first-pod", 2)]);
@@ -135,6 +139,7 @@ fn cards_are_counted_and_the_last_one_sums_up_the_review() {
     device.sees(&format!("Today's review is done: you passed {count} of {count}."));
 }
 
+#[slow]
 #[test]
 fn asking_why_counts_as_help_like_a_hint() {
     for keys in ["alt-h", "'why' enter wait:1s 'why' enter", "alt-w alt-w"] {
@@ -152,6 +157,7 @@ fn asking_why_counts_as_help_like_a_hint() {
     }
 }
 
+#[slow]
 #[test]
 fn somebody_who_knows_the_topic_skips_to_the_task() {
     let mut device = Device::with_solved(&[]);
@@ -162,6 +168,7 @@ fn somebody_who_knows_the_topic_skips_to_the_task() {
     device.sees("Next: Manifests and labels");
 }
 
+#[slow]
 #[test]
 fn a_script_that_only_presses_keys_masters_no_lesson() {
     let mut device =
@@ -186,6 +193,7 @@ fn a_script_that_only_presses_keys_masters_no_lesson() {
     device.sees("3 of 100 solved, 0 mastered");
 }
 
+#[slow]
 #[test]
 fn always_choosing_the_same_option_scores_no_better_than_chance() {
     let any_cluster = podlab_session::Session::open(catalog::tour().unwrap(), 1).unwrap();
@@ -210,6 +218,7 @@ fn always_choosing_the_same_option_scores_no_better_than_chance() {
 }
 
 /// The state of the mock-up `11-home`.
+#[slow]
 #[test]
 fn home_shows_the_next_lesson_the_review_and_the_chapters() {
     let solved = [("first-pod", 0), ("first-manifest", 0), ("first-deployment", 2)];

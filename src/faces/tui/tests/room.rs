@@ -4,6 +4,7 @@ use ratatui::layout::Rect;
 
 use podlab_app::guidance::statements::is_command;
 use podlab_app::screen_name::ScreenName;
+use podlab_test_macros::slow;
 
 use super::learner::{Learner, Panes};
 use super::{LARGE, SMALL, plain};
@@ -49,6 +50,7 @@ fn a_story_takes_the_columns_of_a_quotation() {
     assert!(story.contains("'echo cat | tee /tmp/photo /data/photo'"), "{story}");
 }
 
+#[slow]
 #[test]
 fn a_hint_takes_the_columns_of_a_quotation() {
     let mut learner = Learner::at("image-pull", LARGE);
@@ -64,6 +66,7 @@ fn a_quotation_in_a_sentence_stays_in_one_row() {
     assert_eq!(rows, ["Now run echo", "'one two three',", "please."]);
 }
 
+#[slow]
 #[test]
 fn an_empty_picture_gives_up_its_room_until_there_is_something_to_draw() {
     for size in [SMALL, LARGE] {
@@ -90,6 +93,7 @@ fn a_narrow_picture_shows_taints() {
     assert!(side.lines().any(|row| row.contains("taint") && row.contains("team")), "{side}");
 }
 
+#[slow]
 #[test]
 fn the_ruler_stays_for_a_while_after_sigkill() {
     let mut learner = Learner::at("sigterm", LARGE);
@@ -102,12 +106,14 @@ fn the_ruler_stays_for_a_while_after_sigkill() {
     assert!(!learner.press("wait:30s").contains("SIGKILL sent"));
 }
 
+#[slow]
 #[test]
 fn the_picture_of_an_exam_shows_the_namespace_of_the_task() {
     let side = Learner::at("exam-ckad-1", LARGE).panes().side;
     assert!(side.contains("osier") && !side.contains("holly"), "{side}");
 }
 
+#[slow]
 #[test]
 fn the_end_of_an_exam_closes_the_reference() {
     let mut learner = Learner::at("exam-ckad-1", LARGE);
@@ -127,6 +133,7 @@ fn a_newcomer_who_searches_for_an_incident_finds_one() {
     assert!(screen.contains("An incident with one mistake"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_step_shows_its_whole_story_and_neither_a_short_output_nor_an_answer_moves_a_pane() {
     let mut learner = Learner::at("sigterm", LARGE);

@@ -8,6 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, draw};
 use podlab_session::attempt::Attempt;
 use podlab_session::{Input, Session};
+use podlab_test_macros::slow;
 
 use super::newcomer::hello;
 use super::{LARGE, SANDBOX, SMALL, app, expect, frame, plain, sandbox, seen};
@@ -34,6 +35,7 @@ fn sizes(app: &App) -> Vec<(u16, u16)> {
     inputs.collect()
 }
 
+#[slow]
 #[test]
 fn an_empty_pane_says_what_it_is_and_pipes_work() {
     let mut app = shell();
@@ -43,6 +45,7 @@ fn an_empty_pane_says_what_it_is_and_pipes_work() {
     assert!(!shown.contains("This is bash"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn the_size_is_journalled_only_when_it_changes() {
     let mut app = shell();
@@ -68,6 +71,7 @@ fn while_time_is_paused_typing_takes_none() {
     assert!(app.is_running());
 }
 
+#[slow]
 #[test]
 fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
     let mut app = shell();
@@ -76,6 +80,7 @@ fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
     expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["\n 6 note"]);
 }
 
+#[slow]
 #[test]
 fn keys_of_other_screens_never_type_into_an_editor_or_half_a_line() {
     for busy in ["'vi note' enter 'ihalf'", "'echo half'"] {
@@ -86,6 +91,7 @@ fn keys_of_other_screens_never_type_into_an_editor_or_half_a_line() {
     }
 }
 
+#[slow]
 #[test]
 fn exit_closes_the_tab_and_a_new_shell_follows_the_last() {
     let mut app = shell();
@@ -106,6 +112,7 @@ fn a_tab_can_be_clicked_and_there_are_nine() {
     expect(&mut app, "", &["[1 "]);
 }
 
+#[slow]
 #[test]
 fn the_command_after_a_watch_gets_another_tab() {
     let mut app = shell();
@@ -114,6 +121,7 @@ fn the_command_after_a_watch_gets_another_tab() {
     expect(&mut app, "f3", &["\n tea "]);
 }
 
+#[slow]
 #[test]
 fn a_long_output_shows_its_end_and_is_paged_while_the_next_command_is_typed() {
     let mut app = shell();
@@ -147,6 +155,7 @@ fn output_without_a_line_break_does_not_run_into_the_prompt() {
     expect(&mut shell(), "'printf abc' enter", &["\n abc\n"]);
 }
 
+#[slow]
 #[test]
 fn colours_are_those_of_the_theme_and_sequences_stay_in_the_pane() {
     let keys = r#"; "printf '\033]0;title\a\033[1;31m\121\033[m\n'" enter"#;
@@ -161,6 +170,7 @@ fn colours_are_those_of_the_theme_and_sequences_stay_in_the_pane() {
     }
 }
 
+#[slow]
 #[test]
 fn the_past_shows_the_terminal_as_it_was_and_typing_ends_the_view() {
     let mut app = shell();
@@ -175,6 +185,7 @@ fn the_past_shows_the_terminal_as_it_was_and_typing_ends_the_view() {
     assert!(!session(&app).is_in_the_past());
 }
 
+#[slow]
 #[test]
 fn an_open_editor_is_there_again_when_the_attempt_is_resumed() {
     let mut first = shell();
@@ -201,6 +212,7 @@ fn commands_from_before_the_workstation_stand_above_the_first_prompt() {
     );
 }
 
+#[slow]
 #[test]
 fn the_task_of_an_exam_is_whole_beside_or_above_an_editor() {
     let name = draw::exam_name(
@@ -240,6 +252,7 @@ fn the_key_that_edits_starts_the_editor_of_the_shell() {
     assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] help"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn in_a_script_any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
     for (view, title) in [("1", "[Cluster]"), ("3", "[pods]")] {

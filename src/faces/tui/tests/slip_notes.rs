@@ -5,6 +5,7 @@ use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::why::listing;
 use podlab_engine::SimDuration;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 
@@ -48,6 +49,7 @@ fn file(name: &str, text: &str) -> String {
     format!("cat > {name}.yaml <<'END'\n{}END", text.replace("NAME", name))
 }
 
+#[slow]
 #[test]
 fn apply_without_its_flag_gets_a_note_even_if_the_file_would_not_work() {
     let lines = ["kubectl apply absent.yaml"];
@@ -57,6 +59,7 @@ fn apply_without_its_flag_gets_a_note_even_if_the_file_would_not_work() {
     );
 }
 
+#[slow]
 #[test]
 fn a_second_try_learns_what_is_in_its_way_and_no_object_is_chosen_for_deletion() {
     let lines = [
@@ -69,6 +72,7 @@ fn a_second_try_learns_what_is_in_its_way_and_no_object_is_chosen_for_deletion()
     assert_snapshot!("second-tries", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn slips_about_nodes_are_corrected_and_a_line_is_moved_only_once() {
     let pod = file("cup", &format!("{POD}  envFrom:\n- configMapRef:\n  name: a\n"));
@@ -82,6 +86,7 @@ fn slips_about_nodes_are_corrected_and_a_line_is_moved_only_once() {
     assert_snapshot!("slips-about-nodes", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn a_command_that_is_pasted_or_spelt_wrongly_is_corrected() {
     let lines = [
@@ -108,6 +113,7 @@ fn a_command_that_is_pasted_or_spelt_wrongly_is_corrected() {
     assert_snapshot!("slips-of-spelling", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn a_flag_that_is_wrong_or_left_out_is_corrected() {
     let lines = [
@@ -134,6 +140,7 @@ fn a_flag_that_is_wrong_or_left_out_is_corrected() {
     assert_snapshot!("slips-in-flags", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn an_object_that_is_named_wrongly_is_found() {
     let lines = [
@@ -158,6 +165,7 @@ fn an_object_that_is_named_wrongly_is_found() {
     assert_snapshot!("slips-in-names", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn a_slip_that_kubectl_accepts_gets_a_note() {
     let mut learner = sandbox();
@@ -193,6 +201,7 @@ fn a_slip_that_kubectl_accepts_gets_a_note() {
     assert_snapshot!("accepted-slips", transcript(&mut learner, &lines));
 }
 
+#[slow]
 #[test]
 fn a_program_that_the_shell_corrects_is_not_corrected_twice() {
     let mut learner = sandbox();
@@ -202,6 +211,7 @@ fn a_program_that_the_shell_corrects_is_not_corrected_twice() {
     assert_eq!(note(&learner), "");
 }
 
+#[slow]
 #[test]
 fn warnings_that_describe_has_left_out_get_a_note() {
     let mut learner = sandbox();
@@ -224,6 +234,7 @@ fn warnings_that_describe_has_left_out_get_a_note() {
     ");
 }
 
+#[slow]
 #[test]
 fn a_file_that_was_not_saved_is_named_if_nothing_has_changed() {
     let mut learner = sandbox();
@@ -236,6 +247,7 @@ fn a_file_that_was_not_saved_is_named_if_nothing_has_changed() {
     assert!(edit_and_apply("'# a' ctrl-x n").contains("without saving colours.yaml"));
 }
 
+#[slow]
 #[test]
 fn a_refused_edit_or_chart_gets_its_line_corrected() {
     let lines = [
@@ -250,6 +262,7 @@ fn a_refused_edit_or_chart_gets_its_line_corrected() {
     assert_snapshot!("slips-in-edits-and-charts", transcript(&mut sandbox(), &lines));
 }
 
+#[slow]
 #[test]
 fn what_may_be_meant_gets_no_note() {
     let mut learner = sandbox();
@@ -277,6 +290,7 @@ fn what_may_be_meant_gets_no_note() {
     }
 }
 
+#[slow]
 #[test]
 fn a_note_is_on_the_screen_but_neither_in_a_file_nor_in_an_exam() {
     let mut learner = sandbox();

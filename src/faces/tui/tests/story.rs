@@ -6,6 +6,7 @@ use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::{Language, catalog, load};
 use podlab_session::{Progress, ProgressStore, Session};
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, frame, plain};
 use crate::app::{App, Start};
@@ -122,6 +123,7 @@ fn home_remembers_which_lesson_was_played_last() {
     assert!(next.contains("▶     ○ Pods with several containers"), "{next}");
 }
 
+#[slow]
 #[test]
 fn the_screen_says_what_the_keys_do_that_are_pressed_now() {
     let says = |keys: &str, what: &str| {
@@ -142,12 +144,14 @@ fn a_small_screen_names_the_task_and_counts_the_steps() {
     assert!(shown.contains("●○ 1/2") && shown.contains("TASK  there is a room for tea"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn what_was_made_is_offered_again_behind_what_deletes_it() {
     let shown = seen("; 'create configmap cup' enter 'delete configmap cup' enter", SMALL);
     assert!(shown.contains(" kubectl create configmap cup  (right arrow inserts it)"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
     let edits = "; 'vi tea.yaml' enter";
@@ -159,6 +163,7 @@ fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
     assert!(next.contains(" NORMAL "), "{next}");
 }
 
+#[slow]
 #[test]
 fn yaml_is_written_in_line_and_lines_are_cut_whole() {
     let writes = "; 'nano new.yaml' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s ctrl-x 'cat new.yaml' enter";
@@ -170,6 +175,7 @@ fn yaml_is_written_in_line_and_lines_are_cut_whole() {
     assert!(cut.contains("\n env:") && !cut.contains("name: A"), "{cut}");
 }
 
+#[slow]
 #[test]
 fn a_command_that_is_longer_than_its_row_is_shown_whole() {
     let long = "get pods --all-namespaces --selector=app=a-very-long-name-of-an-app --output=wide";
@@ -189,6 +195,7 @@ fn whoever_ran_time_to_wait_reads_on_at_the_usual_pace() {
     );
 }
 
+#[slow]
 #[test]
 fn nobody_goes_home_before_the_debrief_was_read() {
     let solves = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc + + + + + + space wait:1s";

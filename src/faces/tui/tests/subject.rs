@@ -6,6 +6,7 @@ use ratatui::layout::{Rect, Size};
 use podlab_app::screen_name::ScreenName;
 use podlab_engine::SimDuration;
 use podlab_scenario::course::Course;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain};
@@ -52,6 +53,7 @@ pub(super) fn flaws(learner: &Learner) -> Vec<String> {
         .collect()
 }
 
+#[slow]
 #[test]
 fn the_requests_stay_in_sight_during_the_whole_first_rollout() {
     let mut learner = Learner::at("first-rollout", SMALL);
@@ -64,6 +66,7 @@ fn the_requests_stay_in_sight_during_the_whole_first_rollout() {
     }
 }
 
+#[slow]
 #[test]
 fn the_control_plane_stays_open_above_the_pods_in_its_chapter() {
     let learner = Learner::at("ha-masters", SMALL);
@@ -71,6 +74,7 @@ fn the_control_plane_stays_open_above_the_pods_in_its_chapter() {
     assert_drawn(&learner, Size::new(39, 12), &["master-3", "★ leader", "★ lease", "web"], &[]);
 }
 
+#[slow]
 #[test]
 fn the_first_chapter_draws_what_it_introduces_and_nothing_that_comes_later() {
     let mut learner = Learner::at("first-pod", SMALL);
@@ -85,6 +89,7 @@ fn the_first_chapter_draws_what_it_introduces_and_nothing_that_comes_later() {
     assert_drawn(&learner, SMALL_PANE, &["emptyDir data"], &[]);
 }
 
+#[slow]
 #[test]
 fn a_config_map_is_drawn_before_a_pod_uses_it_and_during_a_question() {
     let mut learner = Learner::at("first-config", LARGE);
@@ -103,6 +108,7 @@ fn a_config_map_is_drawn_before_a_pod_uses_it_and_during_a_question() {
     assert_drawn(&learner, SMALL_PANE, &["shop-config"], &["no Pod uses it"]);
 }
 
+#[slow]
 #[test]
 fn the_target_of_a_failure_shows_its_pods_even_between_narrow_lanes() {
     let mut learner = Learner::in_lesson_like("lab", SMALL);

@@ -7,6 +7,7 @@ use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, app, plain};
@@ -97,6 +98,7 @@ pub(super) fn dead_end(session: &Session, size: (u16, u16), read: &mut Read<'_>)
     Some(format!("{lesson}, step {}: of the suggestions {lines:#?} {flaw}\n{screen}", step + 1))
 }
 
+#[slow]
 #[test]
 fn a_login_that_the_next_step_needs_is_kept() {
     let mut learner = Learner::at("api-down", LARGE);
@@ -113,6 +115,7 @@ fn a_login_that_the_next_step_needs_is_kept() {
     assert_eq!(follow(&mut learner)[0], "crictl ps -a --name apiserver");
 }
 
+#[slow]
 #[test]
 fn the_command_of_a_hint_for_the_same_node_comes_before_exit() {
     let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
@@ -126,6 +129,7 @@ fn the_command_of_a_hint_for_the_same_node_comes_before_exit() {
     assert_eq!(follow(&mut learner), ["ssh master-1", "crictl ps", "crictl images", "exit"]);
 }
 
+#[slow]
 #[test]
 fn each_step_suggests_its_own_commands_and_none_that_was_skipped_before() {
     let text = "apiVersion: podlab.dev/v1\nkind: Scenario\nmetadata: {name: tea}\nspec:\n  title: A\n  \
@@ -151,6 +155,7 @@ fn reading(say: &str, hint: &str) -> Learner {
     Learner::of(podlab_scenario::load("tea.yaml", &text).unwrap().into(), LARGE)
 }
 
+#[slow]
 #[test]
 fn fenced_commands_are_suggested_without_their_comments_and_output() {
     let say = "1. First\n\n   ```sh\n   # Look around.\n   uname -s\n   kubectl create \\\n     ns b\n   \
@@ -163,6 +168,7 @@ fn fenced_commands_are_suggested_without_their_comments_and_output() {
     assert_eq!(follow(&mut learner), ["kubectl get ns"]);
 }
 
+#[slow]
 #[test]
 fn the_usual_tools_of_a_shell_are_suggested_in_their_order() {
     let commands = ["mkdir site", "echo hi > site/a", "time kubectl get ns", "cat site/a"];
@@ -177,6 +183,7 @@ fn the_lines_within_a_here_document_or_a_loop_are_no_commands_of_their_own() {
     assert_eq!(commands, ["cat > a <<EOF", "for a in 1 2", "sh a"]);
 }
 
+#[slow]
 #[test]
 fn a_command_that_fails_on_a_node_is_suggested_once_more() {
     let mut learner =

@@ -3,6 +3,7 @@
 use podlab_app::guidance::summary::Debrief;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, catalog, load};
+use podlab_test_macros::slow;
 
 use super::SMALL;
 use super::learner::Learner;
@@ -30,6 +31,7 @@ fn solved(lesson: &str) -> Learner {
     learner
 }
 
+#[slow]
 #[test]
 fn the_ending_compares_before_and_after_on_one_screen() {
     let screen = solved("sigterm").screen();
@@ -38,6 +40,7 @@ fn the_ending_compares_before_and_after_on_one_screen() {
     assert!(screen.contains("2 Open") && !screen.contains("shows more"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn the_rest_is_one_key_away_and_so_is_the_dashboard() {
     let mut learner = solved("pending-cpu");
@@ -54,6 +57,7 @@ fn the_rest_is_one_key_away_and_so_is_the_dashboard() {
     assert!(learner.session().lesson().is_solved());
 }
 
+#[slow]
 #[test]
 fn a_rewind_closes_the_rest() {
     let mut learner = solved("pending-cpu");
@@ -68,6 +72,7 @@ fn a_rewind_closes_the_rest() {
     assert!(screen.contains("Read more") && !screen.contains("Insufficient cpu"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_reached_goal_says_that_enter_shows_the_rest_of_its_step() {
     let mut learner = Learner::of(load("tea.yaml", LONG_STEP).unwrap().into(), SMALL);
@@ -97,6 +102,7 @@ fn every_built_in_lesson_has_a_few_short_takeaways() {
     }
 }
 
+#[slow]
 #[test]
 fn the_task_stays_in_sight_beside_an_editor() {
     for (lesson, way, task) in [
@@ -112,6 +118,7 @@ fn the_task_stays_in_sight_beside_an_editor() {
     }
 }
 
+#[slow]
 #[test]
 fn enter_never_scrolls_the_options_of_an_open_question_away() {
     for lesson in ["service", "sigterm", "health-check", "audit"] {
@@ -120,6 +127,7 @@ fn enter_never_scrolls_the_options_of_an_open_question_away() {
     }
 }
 
+#[slow]
 #[test]
 fn a_challenge_lists_its_failures_and_limits_before_the_first_check() {
     let lesson = catalog::find("harden").unwrap().unwrap();

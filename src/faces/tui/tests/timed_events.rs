@@ -4,6 +4,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::schedule::{Schedule, cues};
 use podlab_scenario::{Run, Size, catalog, load};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::SMALL;
 use super::learner::Learner;
@@ -29,6 +30,7 @@ fn begun(session: &Session) -> usize {
     Schedule::of(session.lesson()).begun_count()
 }
 
+#[slow]
 #[test]
 fn no_built_in_failure_happens_while_its_question_is_open() {
     let mut waiting = Vec::new();
@@ -85,6 +87,7 @@ fn a_pause_for_a_step_that_does_not_exist_is_refused_in_its_line() {
     assert_eq!(error.line, 9, "{error}");
 }
 
+#[slow]
 #[test]
 fn skipping_stops_at_the_failure_and_its_count_stays_in_sight() {
     let text = catalog::find("health-check").unwrap().unwrap().text.replace("at: 5s", "at: 40s");

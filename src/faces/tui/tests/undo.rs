@@ -10,6 +10,7 @@ use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::{Language, Scenario};
 use podlab_session::attempt::Attempt;
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, app, plain};
@@ -55,6 +56,7 @@ fn sees(learner: &mut Learner, keys: &str, text: &str) {
     assert!(screen.contains(text), "no {text:?} in\n{screen}");
 }
 
+#[slow]
 #[test]
 fn a_refused_file_gets_no_tick_and_is_suggested_until_it_is_mended() {
     let apply = "kubectl apply -f cup.yaml";
@@ -74,6 +76,7 @@ fn a_refused_file_gets_no_tick_and_is_suggested_until_it_is_mended() {
     assert_eq!(state(&learner), (true, "kubectl delete configmap crumbs".to_owned()));
 }
 
+#[slow]
 #[test]
 fn each_undo_takes_back_one_change_and_passes_over_looks_and_typos() {
     let mut learner = Learner::of(tea(), LARGE);
@@ -89,6 +92,7 @@ fn each_undo_takes_back_one_change_and_passes_over_looks_and_typos() {
     sees(&mut learner, "'undo' enter", "nothing to undo");
 }
 
+#[slow]
 #[test]
 fn only_a_deletion_that_the_story_does_not_ask_for_brings_the_offer() {
     let mut learner = Learner::of(tea(), LARGE);
@@ -113,6 +117,7 @@ fn of_several_deletions_the_last_is_named() {
     sees(&mut learner, "'rm cup.yaml' enter", "You deleted cup.yaml and more.");
 }
 
+#[slow]
 #[test]
 fn after_a_deletion_and_more_work_undo_asks_how_far_and_keeps_the_files() {
     let mut learner = Learner::of(tea(), LARGE);
@@ -135,6 +140,7 @@ fn after_a_deletion_and_more_work_undo_asks_how_far_and_keeps_the_files() {
     assert!(replayed.cluster().workstation().has_file("k8s/work"));
 }
 
+#[slow]
 #[test]
 fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_both() {
     let mut learner = Learner::of(tea(), LARGE);
@@ -168,6 +174,7 @@ fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_b
     assert!(has(&learner, "new"));
 }
 
+#[slow]
 #[test]
 fn undo_all_brings_back_a_lost_goal() {
     let mut learner = Learner::at("ha-masters", LARGE);
@@ -179,6 +186,7 @@ fn undo_all_brings_back_a_lost_goal() {
     assert_eq!(learner.session().lesson().shown(), 1);
 }
 
+#[slow]
 #[test]
 fn on_a_node_undo_takes_back_one_line_and_keeps_the_login() {
     let mut learner = Learner::of(tea(), LARGE);
@@ -190,6 +198,7 @@ fn on_a_node_undo_takes_back_one_line_and_keeps_the_login() {
     sees(&mut learner, "'echo /tmp/tea-* only' enter", "/tmp/tea-a only");
 }
 
+#[slow]
 #[test]
 fn in_a_container_enter_goes_on_and_undo_works() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -203,6 +212,7 @@ fn in_a_container_enter_goes_on_and_undo_works() {
     assert_eq!(learner.session().lesson().shown(), 1);
 }
 
+#[slow]
 #[test]
 fn in_a_container_enter_ends_a_line_whose_echo_has_not_come_yet() {
     let mut learner = Learner::at("first-pod", LARGE);
@@ -214,6 +224,7 @@ fn in_a_container_enter_ends_a_line_whose_echo_has_not_come_yet() {
     assert_eq!(learner.session().lesson().shown(), 0);
 }
 
+#[slow]
 #[test]
 fn an_exam_has_no_undo() {
     let mut learner = Learner::at("exam-ckad-1", LARGE);
@@ -225,6 +236,7 @@ fn an_exam_has_no_undo() {
     }
 }
 
+#[slow]
 #[test]
 fn the_wait_after_a_raised_quota_can_be_skipped_but_only_if_it_is_high_enough() {
     let raise = |cpu| {
@@ -246,6 +258,7 @@ fn the_wait_after_a_raised_quota_can_be_skipped_but_only_if_it_is_high_enough() 
     sees(&mut learner, "? u wait:20s enter", "Goal reached");
 }
 
+#[slow]
 #[test]
 fn the_plain_mode_offers_both_ways() {
     let mut app = app(Language::English, plain());
@@ -272,6 +285,7 @@ fn the_plain_mode_offers_both_ways() {
     assert!(app.session().unwrap().lesson().is_solved());
 }
 
+#[slow]
 #[test]
 fn kubectl_edit_opens_nano_unless_the_attempt_began_with_vi() {
     let edit = "'kubectl edit cm pot' enter wait:1s";
@@ -283,6 +297,7 @@ fn kubectl_edit_opens_nano_unless_the_attempt_began_with_vi() {
     sees(&mut earlier, &format!("{edit} ':q' enter"), "Edit cancelled");
 }
 
+#[slow]
 #[test]
 fn a_term_after_the_key_of_the_reference_and_a_command_with_a_colon_are_understood() {
     let mut learner = Learner::of(tea(), LARGE);

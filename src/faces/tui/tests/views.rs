@@ -15,6 +15,7 @@ use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::{Language, catalog, load};
 use podlab_session::{ComponentName, Fault, Session};
+use podlab_test_macros::slow;
 
 use super::plain;
 use crate::UiCommand;
@@ -149,6 +150,7 @@ fn both_views_stay_as_they_were_seen() {
     }
 }
 
+#[slow]
 #[test]
 fn both_views_draw_in_ascii_in_chinese_and_at_any_size() {
     for mut bench in [Bench::requests(ROLLOUTS.clone()), scaled()] {
@@ -188,6 +190,7 @@ fn the_costs_of_the_actions_add_up_to_what_was_lost() {
     assert_eq!(shown.matches('●').count(), 10, "{shown}");
 }
 
+#[slow]
 #[test]
 fn an_action_costs_the_requests_that_were_in_flight() {
     let mut session = lesson("zero-lost");
@@ -229,6 +232,7 @@ fn the_past_has_neither_the_actions_nor_the_messages_that_came_later() {
     }
 }
 
+#[slow]
 #[test]
 fn a_long_run_keeps_its_start_and_its_faults_on_the_chart() {
     let mut session = SHOP.clone();
@@ -242,6 +246,7 @@ fn a_long_run_keeps_its_start_and_its_faults_on_the_chart() {
     Bench::new(TraceScreen::default(), session).shows((80, 40), &story);
 }
 
+#[slow]
 #[test]
 fn up_and_down_choose_among_the_clients() {
     let mut session = lesson("lock-the-network");
@@ -255,6 +260,7 @@ fn up_and_down_choose_among_the_clients() {
     bench.shows(LOW, &[&format!("▸ 3/3 {}", names[2])]);
 }
 
+#[slow]
 #[test]
 fn an_exam_shows_a_policy_as_a_timeout_and_hides_what_the_scenario_did() {
     let scenario = |assessment: &str, task: &str| {
@@ -311,6 +317,7 @@ spec:
     Bench::new(TraceScreen::default(), exam).shows(LARGE, &["Run a command"]);
 }
 
+#[slow]
 #[test]
 fn each_command_is_followed_to_its_end() {
     let stories: [(&str, &[&str]); 6] = [
@@ -341,6 +348,7 @@ fn each_command_is_followed_to_its_end() {
     }
 }
 
+#[slow]
 #[test]
 fn a_hundred_like_messages_are_one() {
     let mut bench = Bench::messages(&["create deployment many --image=nginx --replicas=100"], 20);
@@ -392,6 +400,7 @@ fn the_keys_step_through_messages_and_commands() {
     bench.shows(LARGE, &["kubectl delete pod a"]);
 }
 
+#[slow]
 #[test]
 fn a_command_goes_on_when_the_components_are_started_again() {
     let mut session = lesson("message-trace");

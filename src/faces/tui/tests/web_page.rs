@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::{Language, Scenario, catalog, load};
+use podlab_test_macros::slow;
 
 use super::{app, plain};
 use crate::app::App;
@@ -156,6 +157,7 @@ fn a_letter_sends_only_the_line_that_it_is_on() {
     assert_eq!(visitor.parts["lines"]["lines"].as_array().unwrap().len(), 1);
 }
 
+#[slow]
 #[test]
 fn an_exam_neither_offers_nor_gives_help_and_its_report_leads_to_the_lessons_to_repeat() {
     let exam = LessonList::open(catalog::all().unwrap(), None).unwrap().find("exam-ckad-1");
@@ -175,6 +177,7 @@ fn an_exam_neither_offers_nor_gives_help_and_its_report_leads_to_the_lessons_to_
     assert!(all.contains(&&json!({"do": "play", "name": "helm"})));
 }
 
+#[slow]
 #[test]
 fn a_command_that_is_clicked_while_a_pod_is_being_deleted_waits_until_it_has_gone() {
     let mut visitor = Visitor::at("empty-sandbox");
@@ -191,6 +194,7 @@ fn a_command_that_is_clicked_while_a_pod_is_being_deleted_waits_until_it_has_gon
     assert!(visitor.parts["lines"].to_string().contains("pod/slow created"));
 }
 
+#[slow]
 #[test]
 fn ctrl_c_also_drops_the_commands_that_wait() {
     let mut visitor = Visitor::at("empty-sandbox");
@@ -203,6 +207,7 @@ fn ctrl_c_also_drops_the_commands_that_wait() {
     assert!(!visitor.parts.to_string().contains("run late"));
 }
 
+#[slow]
 #[test]
 fn quotas_arrive_as_gauges_with_the_workloads_that_they_refuse() {
     let mut visitor = Visitor::at("empty-sandbox");
@@ -219,6 +224,7 @@ fn quotas_arrive_as_gauges_with_the_workloads_that_they_refuse() {
     assert!(visitor.parts["side"].to_string().contains("exceeded quota: small"));
 }
 
+#[slow]
 #[test]
 fn a_fork_lists_a_dead_node_at_once_and_the_time_bar_is_red_up_to_the_present() {
     let mut visitor = Visitor::at("sandbox");
@@ -239,6 +245,7 @@ fn a_fork_lists_a_dead_node_at_once_and_the_time_bar_is_red_up_to_the_present() 
     assert!(last_loss["to"].as_u64() >= time["present"].as_u64(), "{time}");
 }
 
+#[slow]
 #[test]
 fn the_header_of_a_sandbox_leads_to_a_new_one() {
     let mut visitor = Visitor::at("empty-sandbox");
@@ -253,6 +260,7 @@ fn the_header_of_a_sandbox_leads_to_a_new_one() {
     assert!(!visitor.parts["side"].to_string().contains("mine"));
 }
 
+#[slow]
 #[test]
 fn the_note_on_a_refused_manifest_follows_its_output() {
     let mut visitor = Visitor::at("sandbox");

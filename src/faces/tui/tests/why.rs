@@ -3,6 +3,7 @@
 use insta::assert_snapshot;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, teaching};
+use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{app, frame, plain};
@@ -22,6 +23,7 @@ fn screen(app: &mut App, keys: &str) -> String {
     picture::text(&frame(app, keys, (120, 50)))
 }
 
+#[slow]
 #[test]
 fn a_remedy_is_tried_between_frames_while_time_stands_still() {
     let mut app = asked(Language::English);
@@ -36,6 +38,7 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
     assert_eq!(app.session().unwrap().cluster().revision(), before);
 }
 
+#[slow]
 #[test]
 fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
     let mut app = asked(Language::English);
@@ -51,6 +54,7 @@ fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
     assert!(!prompt.contains("requirements updated"), "{prompt}");
 }
 
+#[slow]
 #[test]
 fn the_answer_is_in_the_learners_language() {
     for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
@@ -82,6 +86,7 @@ fn help_taken(learner: &Learner) -> usize {
     learner.session().lesson().steps().iter().map(teaching::help_taken).sum()
 }
 
+#[slow]
 #[test]
 fn a_note_follows_a_refused_manifest_and_why_repeats_it_for_nothing() {
     let mut learner =
@@ -98,6 +103,7 @@ fn a_note_follows_a_refused_manifest_and_why_repeats_it_for_nothing() {
     assert_has(&learner.press("esc"), "? for shortcuts");
 }
 
+#[slow]
 #[test]
 fn a_here_document_gets_a_note_too() {
     let mut learner = after(
@@ -107,6 +113,7 @@ fn a_here_document_gets_a_note_too() {
     assert_has(&learner.screen(), "2 + kind: Namespace");
 }
 
+#[slow]
 #[test]
 fn a_script_and_an_exam_get_only_the_real_message() {
     let script = [WRITE_SLIP, "echo kubectl apply -f pod.yaml > up.sh", "sh up.sh"];
@@ -116,6 +123,7 @@ fn a_script_and_an_exam_get_only_the_real_message() {
     }
 }
 
+#[slow]
 #[test]
 fn with_nothing_selected_why_goes_to_the_broken_service_and_not_to_an_old_typo() {
     let service = "kubectl create service clusterip lonely --tcp=80";
@@ -123,6 +131,7 @@ fn with_nothing_selected_why_goes_to_the_broken_service_and_not_to_an_old_typo()
     assert_has(&learner.press("alt-w"), "WHY service/lonely");
 }
 
+#[slow]
 #[test]
 fn why_says_that_it_costs_a_hint_before_it_does() {
     let mut learner = after("pending-cpu", &[]);
@@ -134,6 +143,7 @@ fn why_says_that_it_costs_a_hint_before_it_does() {
     assert_eq!(help_taken(&learner), 1);
 }
 
+#[slow]
 #[test]
 fn a_bare_why_explains_commands_that_only_the_terminal_has_seen_fail() {
     let mut learner = after("sandbox", &["ssh node-1", "kubectl get pods", "exit", "why"]);
@@ -145,6 +155,7 @@ fn a_bare_why_explains_commands_that_only_the_terminal_has_seen_fail() {
     assert_has(&learner.press("alt-w"), "tcp://nowhere:5432");
 }
 
+#[slow]
 #[test]
 fn why_knows_of_a_kill_that_is_over() {
     let create = "kubectl create deployment deaf --image=busybox -- sleep 9999";
@@ -157,6 +168,7 @@ fn why_knows_of_a_kill_that_is_over() {
     assert_has(&learner.screen(), "Let the program end on SIGTERM");
 }
 
+#[slow]
 #[test]
 fn why_knows_of_a_hook_that_has_failed() {
     let hook =

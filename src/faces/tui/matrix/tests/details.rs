@@ -3,6 +3,7 @@
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Options, Show};
 use podlab_scenario::run::Run;
+use podlab_test_macros::slow;
 
 use super::{apply, assert_seen, lesson, play, showing, two_nodes};
 
@@ -122,6 +123,7 @@ fn an_autoscaler_says_why_it_measures_nothing() {
     assert_explains(&run, &["no metrics"]);
 }
 
+#[slow]
 #[test]
 fn kubelets_have_versions_while_these_differ_and_a_subject_has_a_lane() {
     let mut run = lesson("upgrade", &[]);

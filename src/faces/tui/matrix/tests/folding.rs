@@ -9,6 +9,7 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Options, Picture};
 use podlab_scenario::Language;
 use podlab_scenario::run::Run;
+use podlab_test_macros::slow;
 
 use super::sizes::overlap;
 use super::{LARGE, PLAIN, SMALL, cluster, look, painted, play, seen};
@@ -32,6 +33,7 @@ fn application(services: u64) -> Run {
     run
 }
 
+#[slow]
 #[test]
 fn eleven_services_keep_their_whole_names_and_the_broken_one_has_a_card() {
     let mut run = application(11);
@@ -44,6 +46,7 @@ fn eleven_services_keep_their_whole_names_and_the_broken_one_has_a_card() {
     insta::assert_snapshot!("one-of-many-fails", seen(&run, &Options::default(), LARGE));
 }
 
+#[slow]
 #[test]
 fn nothing_is_only_counted_while_a_row_is_free() {
     let mut run = application(25);

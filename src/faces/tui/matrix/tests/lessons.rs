@@ -4,6 +4,7 @@ use insta::assert_snapshot;
 
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Options, Show};
+use podlab_test_macros::slow;
 
 use super::{
     ASCII, LARGE, SMALL, TINTED, crowded, in_all_panes, lesson, play, seen, seen_in, showing,
@@ -101,6 +102,7 @@ fn each_lane_says_why_it_refused_a_pod() {
     );
 }
 
+#[slow]
 #[test]
 fn a_crowded_cluster_folds_what_is_well() {
     assert_snapshot!("crowded", seen(&crowded(), &Options::default(), LARGE));

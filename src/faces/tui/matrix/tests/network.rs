@@ -5,6 +5,7 @@ use insta::assert_snapshot;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Options, Show};
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::{LARGE, in_all_panes, lesson, play, read, seen, showing};
 
@@ -54,6 +55,7 @@ fn an_overloaded_dns_server_is_drawn() {
     assert_snapshot!("dns-outage", in_all_panes(&run, &Options::default()));
 }
 
+#[slow]
 #[test]
 fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
     let options = showing(Show { calls: true, overview: true, ..Show::default() });

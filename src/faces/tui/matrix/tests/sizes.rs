@@ -9,6 +9,7 @@ use podlab_engine::{Seed, Stream};
 use podlab_picture::{Options, Picture, Show};
 use podlab_scenario::Language;
 use podlab_scenario::run::Run;
+use podlab_test_macros::slow;
 
 use super::{ASCII, PLAIN, TINTED, lesson, look, painted, play};
 use crate::capture::picture::text;
@@ -153,6 +154,7 @@ fn check(random: &mut Stream, run: &Run, locales: &[Locale]) {
     }
 }
 
+#[slow]
 #[test]
 fn any_cluster_is_drawn_at_any_size_without_overlap() {
     let locales = Language::ALL.map(Locale::new);

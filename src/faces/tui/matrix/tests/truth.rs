@@ -5,6 +5,7 @@ use ratatui::layout::Size;
 use podlab_model::{Kind, ObjectKey};
 use podlab_picture::{Mark, Options, Picture, Show};
 use podlab_scenario::run::Run;
+use podlab_test_macros::slow;
 
 use super::{LARGE, apply, assert_seen, cluster, lesson, play, seen, showing, two_nodes};
 
@@ -79,6 +80,7 @@ fn an_evicted_pod_says_so_and_the_meters_show_memory() {
     assert!(shown.contains("memory requested") && !shown.contains("uploads"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_part_of_the_control_plane_that_runs_says_what_ails_it() {
     let three = "cluster: {controlPlanes: 3, nodes: [{name: node, count: 1}]}";
@@ -131,6 +133,7 @@ fn stopped_controllers_leave_a_stale_lease_and_stale_endpoints() {
     assert_says(&run, &["✘ 1 stale"], &[]);
 }
 
+#[slow]
 #[test]
 fn pods_that_answer_unseen_keep_their_service_whole() {
     let run = lesson("everything-unknown", &["wait 90s"]);

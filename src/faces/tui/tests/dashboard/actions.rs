@@ -5,6 +5,7 @@ use podlab_app::dashboard::scene::node_key;
 use podlab_app::dashboard::{Command, actions};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::Progress;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
 use crate::tests::SMALL;
@@ -77,6 +78,7 @@ fn available(user: &mut Learner, object: &ObjectKey) -> String {
     ["1", "2", "3", "4", "+", "-"].into_iter().filter(|key| user.try_key(object, key)).collect()
 }
 
+#[slow]
 #[test]
 fn in_the_lab_every_action_works_and_can_be_undone() {
     let mut user = open(&LAB, SMALL);
@@ -95,6 +97,7 @@ fn in_the_lab_every_action_works_and_can_be_undone() {
     }
 }
 
+#[slow]
 #[test]
 fn an_action_that_cannot_work_is_dimmed_and_says_why() {
     let mut user = open(&BOOKSHOP, SMALL);
@@ -109,6 +112,7 @@ fn an_action_that_cannot_work_is_dimmed_and_says_why() {
     assert!(user.press("3").contains("readiness probe"));
 }
 
+#[slow]
 #[test]
 fn an_action_hits_the_selected_pod_and_the_selection_follows_its_replacement() {
     let mut user = open(&LAB, SMALL);
@@ -133,6 +137,7 @@ fn quick_presses_of_plus_add_up() {
     assert_eq!(user.session().cluster().count::<Pod>(is_web), 5);
 }
 
+#[slow]
 #[test]
 fn a_repair_does_not_restore_lost_data() {
     let mut user = open(&LAB, SMALL);

@@ -6,6 +6,7 @@ use podlab_app::dashboard::status::Status;
 use podlab_app::lab::time_chart::{Look, Row, TimeChart};
 use podlab_scenario::load;
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
 use crate::tests::{LARGE, SMALL};
@@ -32,6 +33,7 @@ fn the_sign_of_a_stopping_pod_is_explained() {
     }
 }
 
+#[slow]
 #[test]
 fn a_quota_has_a_lane_only_if_it_fills_and_needs_no_sign_of_its_own() {
     let mut user = open(&LAB, (200, 50));
@@ -47,6 +49,7 @@ fn a_quota_has_a_lane_only_if_it_fills_and_needs_no_sign_of_its_own() {
     assert!(has_quota(&user) && !screen.contains(['▒', '├']), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_name_is_shortened_only_as_far_as_needed() {
     let mut user = open(&BOOKSHOP, LARGE);
@@ -66,6 +69,7 @@ fn a_name_is_shortened_only_as_far_as_needed() {
     }
 }
 
+#[slow]
 #[test]
 fn a_tall_chart_adds_the_earlier_action_and_each_client() {
     let mut user = open(&LAB, LARGE);
@@ -81,6 +85,7 @@ fn a_tall_chart_adds_the_earlier_action_and_each_client() {
     assert!(tall.contains(&deleted) && clients == 2, "{tall:?}");
 }
 
+#[slow]
 #[test]
 fn clients_without_a_failed_request_share_a_lane() {
     let loads =

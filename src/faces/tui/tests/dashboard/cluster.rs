@@ -1,6 +1,7 @@
 //! How the cluster view uses its room.
 
 use podlab_model::Kind;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
 use crate::tests::{LARGE, SMALL};
@@ -32,6 +33,7 @@ fn a_pod_gets_the_longest_name_that_fits() {
     }
 }
 
+#[slow]
 #[test]
 fn pods_that_share_a_node_stay_cards_while_there_is_room() {
     let mut user = open(&BOOKSHOP, HUGE);
@@ -42,6 +44,7 @@ fn pods_that_share_a_node_stay_cards_while_there_is_room() {
     assert_eq!(rows[..4].concat().matches("Running").count(), 5, "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn a_call_is_marked_at_both_ends_while_it_fails() {
     for size in [SMALL, LARGE] {
@@ -67,6 +70,7 @@ fn a_call_is_marked_at_both_ends_while_it_fails() {
     }
 }
 
+#[slow]
 #[test]
 fn a_master_that_only_holds_a_lease_has_a_caption() {
     let mut user = open(&LAB, SMALL);
@@ -75,6 +79,7 @@ fn a_master_that_only_holds_a_lease_has_a_caption() {
     assert!(!caption.trim().is_empty(), "{masters}");
 }
 
+#[slow]
 #[test]
 fn a_larger_terminal_shows_more_of_the_log() {
     let mut user = open(&BOOKSHOP, LARGE);

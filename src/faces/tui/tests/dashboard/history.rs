@@ -2,6 +2,7 @@
 
 use podlab_app::screen_name::ScreenName;
 use podlab_model::Kind;
+use podlab_test_macros::slow;
 
 use super::{LAB, Learner, open};
 use crate::tests::SMALL;
@@ -28,6 +29,7 @@ fn assert_shows_the_first_failure(user: &mut Learner) {
     assert!(!user.told().contains("exceeded quota"), "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn from_120_columns_the_history_stands_beside_the_chart() {
     let mut user = after_three_actions((119, 36));
@@ -46,6 +48,7 @@ fn from_120_columns_the_history_stands_beside_the_chart() {
     assert_shows_the_first_failure(&mut user);
 }
 
+#[slow]
 #[test]
 fn in_the_timeline_tab_the_arrows_and_enter_show_the_moment_of_a_row() {
     let mut user = after_three_actions(SMALL);
@@ -57,6 +60,7 @@ fn in_the_timeline_tab_the_arrows_and_enter_show_the_moment_of_a_row() {
     user.assert_told(&["exceeded quota"]);
 }
 
+#[slow]
 #[test]
 fn in_the_timeline_tab_a_click_shows_the_moment_of_a_row() {
     let mut user = after_three_actions(SMALL);

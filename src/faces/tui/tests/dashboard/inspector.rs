@@ -1,5 +1,7 @@
 //! Where the inspector opens, and on which page.
 
+use podlab_test_macros::slow;
+
 use super::{LAB, open};
 use crate::tests::{LARGE, SMALL};
 
@@ -16,6 +18,7 @@ fn it_opens_on_describe_only_for_a_healthy_object() {
     assert!(!user.press("enter").contains(DESCRIBED), "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn from_120_columns_the_cluster_stays_in_sight_and_can_be_clicked() {
     assert!(!open(&LAB, (119, 36)).press("enter").contains("data-db-0"));

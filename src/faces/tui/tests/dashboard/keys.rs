@@ -5,6 +5,7 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_engine::Seed;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_session::Input;
+use podlab_test_macros::slow;
 
 use super::{LAB, Learner, open};
 use crate::capture::screenshot::{Keys, run_keys_on};
@@ -16,6 +17,7 @@ impl Learner {
     }
 }
 
+#[slow]
 #[test]
 fn random_navigation_never_changes_the_cluster() {
     const KEYS: [&str; 8] = ["up", "down", "left", "right", "enter", "tab", "space", "esc"];
@@ -78,6 +80,7 @@ fn q_and_ctrl_c_ask_before_quitting() {
     }
 }
 
+#[slow]
 #[test]
 fn the_search_injects_a_failure_on_the_selection() {
     for keys in ["/", "? x"] {
@@ -91,6 +94,7 @@ fn the_search_injects_a_failure_on_the_selection() {
     }
 }
 
+#[slow]
 #[test]
 fn the_angle_brackets_look_at_earlier_events_and_return() {
     let mut user = open(&LAB, SMALL);

@@ -4,6 +4,7 @@ use podlab_app::lab::list::List;
 use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
 use podlab_app::screen_name::ScreenName;
 use podlab_model::Kind;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
 use crate::screen::dashboard::item_of;
@@ -28,6 +29,7 @@ fn every_failure_is_below_a_heading() {
     assert!(matches!(looks.next(), Some(RowLook::Failure)));
 }
 
+#[slow]
 #[test]
 fn failures_that_do_not_apply_come_last_with_their_reasons() {
     let user = open(&BOOKSHOP, LARGE);
@@ -42,6 +44,7 @@ fn failures_that_do_not_apply_come_last_with_their_reasons() {
     }
 }
 
+#[slow]
 #[test]
 fn the_search_previews_a_failure_of_another_kind_of_object() {
     let mut user = open(&LAB, SMALL);

@@ -12,6 +12,7 @@ use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_lab::Programme;
 use podlab_model::Kind;
 use podlab_scenario::{Language, Run, Scenario, catalog, load};
+use podlab_test_macros::slow;
 
 use super::{Learner, words};
 use crate::app::playback::play_for;
@@ -146,6 +147,7 @@ fn the_ending_compares_the_steps_and_leads_back_to_one() {
     assert!(user.app.is_running() && user.app.ui.stack.front().name() == ScreenName::Dashboard);
 }
 
+#[slow]
 #[test]
 fn nothing_waits_for_a_script_or_in_a_file_without_say() {
     let mut scripted = Learner::of(load("tour.yaml", FILE).unwrap().into(), SMALL);
@@ -183,6 +185,7 @@ fn a_command_a_skip_and_a_look_back_do_not_pass_a_step() {
     assert_eq!((user.seconds(), user.clock()), (14, Some(Clock::BeforeStep)));
 }
 
+#[slow]
 #[test]
 fn a_quiet_wait_is_played_faster_unless_the_user_switches_that_off() {
     let wall_seconds = ["", "8"].map(|keys| {
@@ -197,6 +200,7 @@ fn a_quiet_wait_is_played_faster_unless_the_user_switches_that_off() {
     assert!(wall_seconds[0] < 12 && wall_seconds[1] > 35, "{wall_seconds:?}");
 }
 
+#[slow]
 #[test]
 fn expectations_after_an_action_of_the_user_say_so() {
     let note = words(&Locale::new(Language::English).text("playback-disturbed"));
@@ -228,6 +232,7 @@ fn the_source_marks_the_current_entry_and_opens_the_editor() {
     assert!(user.press("enter").contains("GNU nano"), "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn a_step_and_the_ending_fit_any_size() {
     let mut user = watch_text(&FILE.replace("About packer.", &"A very long text. ".repeat(60)));
@@ -277,14 +282,13 @@ fn step_through(subject: Option<&str>) {
         for step in steps {
             let narration = user.scene(Narration::of).unwrap();
             let screen = user.screen();
-            println!("{screen}");
             assert_eq!(user.session().present(), step.pause_at, "{screen}");
             assert!(words(&screen).contains(&words(&narration.say.replace('`', ""))), "{screen}");
             user.next_step();
         }
 
         assert_eq!(user.clock(), Some(Clock::BeforeEnding), "{}", user.screen());
-        println!("{}\n{}", user.screen(), user.press("space wait:20s"));
+        user.press("space wait:20s");
         let seed = user.session().cluster().seed().0;
         let unwatched = Programme::finished(Run::open(Arc::clone(scenario), seed).unwrap());
         assert_eq!(figures(user.timeline()), figures(&unwatched), "{}", scenario.name());
@@ -294,6 +298,7 @@ fn step_through(subject: Option<&str>) {
 
 macro_rules! stepping_equals_running {
     ($($name:ident: $subject:expr,)*) => {$(
+        #[slow]
         #[test]
         fn $name() {
             step_through($subject);

@@ -9,6 +9,7 @@ use podlab_scenario::{Run, load};
 use podlab_session::Cluster;
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, open};
 use crate::tests::{LARGE, SMALL};
@@ -67,16 +68,19 @@ fn check(session: &Session, workload: &str) {
     assert!(live > 100 && live.abs_diff(repeated) <= live / 10, "{live} and {repeated}\n{text}");
 }
 
+#[slow]
 #[test]
 fn actions_in_the_lab_are_saved_as_an_experiment() {
     check(&LAB, "web");
 }
 
+#[slow]
 #[test]
 fn actions_in_a_users_file_are_saved_as_an_experiment() {
     check(&BOOKSHOP, "storefront");
 }
 
+#[slow]
 #[test]
 fn a_reload_and_a_link_show_the_runs_again() {
     let mut user = open(&LAB, LARGE);

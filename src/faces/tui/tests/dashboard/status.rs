@@ -8,6 +8,7 @@ use podlab_lab::{HarmKind, Standing};
 use podlab_model::Kind;
 use podlab_scenario::incident::{self, IncidentName, Topic};
 use podlab_scenario::load;
+use podlab_test_macros::slow;
 
 use super::{LAB, Learner, open};
 use crate::tests::{LARGE, SMALL};
@@ -33,6 +34,7 @@ fn a_harmless_command_does_not_hide_a_broken_service() {
     assert!(screen.contains("app=typo") && !screen.contains("recovered"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_pod_without_a_service_is_not_blamed_for_failed_requests() {
     let mut user = with_broken_service();
@@ -45,6 +47,7 @@ fn a_pod_without_a_service_is_not_blamed_for_failed_requests() {
     assert!(matches!(impacts[..], [Impact::Count(500..), Impact::Count(0)]), "{impacts:?}");
 }
 
+#[slow]
 #[test]
 fn a_blocked_database_is_named_with_its_share_of_the_requests() {
     let mut user = open(&LAB, SMALL);
@@ -95,6 +98,7 @@ fn a_pvc_that_is_still_terminating_is_not_repaired() {
     assert_ne!(standing, Standing::Repaired, "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn a_problem_shows_only_the_repair_of_its_own_cause() {
     let mut user = open(&LAB, LARGE);
@@ -113,6 +117,7 @@ fn a_problem_shows_only_the_repair_of_its_own_cause() {
     });
 }
 
+#[slow]
 #[test]
 fn a_lesson_does_not_report_a_recovery_while_its_dns_is_down() {
     let mut learner = Learner::at("dns-outage", LARGE);
@@ -168,6 +173,7 @@ fn assert_only_symptoms(learner: &mut Learner) {
     assert!(!learner.press("? x").contains("Repair:"), "{}", learner.screen());
 }
 
+#[slow]
 #[test]
 fn a_question_and_a_puzzle_show_only_symptoms() {
     let question = "predict: {ask: 'Why?', options: [One, Two], answer: 0, because: It is one.}";
@@ -180,6 +186,7 @@ fn a_question_and_a_puzzle_show_only_symptoms() {
     learner.assert_told(&["app=typo"]);
 }
 
+#[slow]
 #[test]
 fn an_exam_and_an_incident_show_only_symptoms() {
     let name = IncidentName { topic: Some(Topic::Network), level: 1, number: 1 };
@@ -196,6 +203,7 @@ fn an_exam_and_an_incident_show_only_symptoms() {
     assert_only_symptoms(&mut learner);
 }
 
+#[slow]
 #[test]
 fn a_dead_node_and_its_pod_are_not_blamed_for_a_broken_call() {
     let mut user = open(&LAB, LARGE);
@@ -216,6 +224,7 @@ fn a_dead_node_and_its_pod_are_not_blamed_for_a_broken_call() {
     }
 }
 
+#[slow]
 #[test]
 fn a_failure_that_delays_a_loss_of_data_has_not_caused_it() {
     let mut user = open(&LAB, LARGE);

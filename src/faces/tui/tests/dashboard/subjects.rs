@@ -5,6 +5,7 @@ use podlab_app::symbols::Glyphs;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::Language;
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open, open_in, words};
 use crate::theme::{Colours, Theme};
@@ -150,6 +151,7 @@ fn two_clicks_cause_a_failure_and_one_repairs_it() {
     user.assert_healthy();
 }
 
+#[slow]
 #[test]
 fn two_masters_off_lose_the_quorum_and_one_key_restores_it() {
     let mut user = open(&LAB, SIZES[0]);
@@ -170,6 +172,7 @@ fn two_masters_off_lose_the_quorum_and_one_key_restores_it() {
     assert!(user.screen().contains("etcd 3/3"));
 }
 
+#[slow]
 #[test]
 fn enter_explains_the_pod_that_the_action_has_left_pending() {
     let mut user = open(&LAB, SIZES[0]);
@@ -179,6 +182,7 @@ fn enter_explains_the_pod_that_the_action_has_left_pending() {
     assert!(screen.contains("Pending") && screen.contains("cpu"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn a_rollout_that_a_quota_blocks_is_not_reported_as_finished() {
     let mut user = open(&LAB, SIZES[0]);
@@ -193,6 +197,7 @@ fn a_rollout_that_a_quota_blocks_is_not_reported_as_finished() {
     user.assert_healthy();
 }
 
+#[slow]
 #[test]
 fn a_wrong_port_is_named_at_once_and_its_repair_never_looks_failed() {
     let mut user = open(&LAB, SIZES[0]);
@@ -212,6 +217,7 @@ fn a_wrong_port_is_named_at_once_and_its_repair_never_looks_failed() {
     user.assert_healthy();
 }
 
+#[slow]
 #[test]
 fn the_grace_period_counts_down_and_a_second_key_forces_the_deletion() {
     let mut user = open(&LAB, SIZES[0]);
@@ -233,6 +239,7 @@ fn the_grace_period_counts_down_and_a_second_key_forces_the_deletion() {
     assert_eq!(user.session().cluster().count::<Pod>(|pod| pod.metadata.name() == "stubborn"), 0);
 }
 
+#[slow]
 #[test]
 fn the_evidence_stays_until_the_next_action() {
     let mut user = open(&LAB, SIZES[0]);
@@ -260,6 +267,7 @@ fn nine_applies_the_tested_fix_and_the_same_failure_then_fails_no_request() {
     assert_eq!(user.impacts(), [Impact::Count(before), Impact::Compared { before, after: 0 }]);
 }
 
+#[slow]
 #[test]
 fn what_a_typed_command_breaks_is_reported_and_repaired() {
     let mut user = open(&LAB, SIZES[0]);
@@ -272,6 +280,7 @@ fn what_a_typed_command_breaks_is_reported_and_repaired() {
     assert!(user.screen().contains("2/2"), "{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn every_language_works_in_ascii_without_colour() {
     let theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
@@ -299,6 +308,7 @@ fn a_typed_drain_is_in_the_timeline_until_it_is_undone() {
     assert!(user.step_count() == 0 && !screen.contains("is evicted"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn five_masters_outlast_the_loss_of_the_same_two() {
     let mut user = open(&LAB, SIZES[0]);
@@ -312,6 +322,7 @@ fn five_masters_outlast_the_loss_of_the_same_two() {
     panic!("the failure is not repeated with five masters\n{}", user.screen());
 }
 
+#[slow]
 #[test]
 fn after_a_repair_the_status_is_about_the_failure_that_is_left() {
     let mut user = open(&LAB, SIZES[0]);
@@ -325,6 +336,7 @@ fn after_a_repair_the_status_is_about_the_failure_that_is_left() {
     user.assert_told(&["app=typo"]);
 }
 
+#[slow]
 #[test]
 fn a_quota_names_its_namespace_only_among_several() {
     let mut user = open(&LAB, SIZES[0]);
