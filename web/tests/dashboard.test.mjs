@@ -168,7 +168,8 @@ test("a lesson does not call the cluster healthy while its DNS has no ready Pod"
   visit(LAPTOP, async ({ page, url }) => {
     await page.goto(`${url}#dns-outage`);
     await page.locator("button.choice").first().click();
-    await page.locator(".card", { hasText: /0 of 1 ready/ }).first().waitFor();
+    // One of the two old Pods is still ready when the new one appears.
+    for (const count of ["0 of 1 ready", "0 of 2 ready"]) await page.locator(".card", { hasText: count }).first().waitFor();
     assert.equal(await page.locator(".outcome .problem.good").count(), 0);
     await status(page, /requests to stock fail/);
   }));

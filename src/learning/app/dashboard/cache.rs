@@ -3,6 +3,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use podlab_engine::SimTime;
+use podlab_model::Kind;
 use podlab_scenario::Language;
 use podlab_session::session::Branch;
 
@@ -22,6 +23,8 @@ pub(super) type Cache<K, V> = Memo<Key<K>, V>;
 pub(super) struct Key<K> {
     branch: Branch,
     moment: u64,
+    /// A page is refreshed seldom, so a value that lags behind its picture would stay in sight.
+    pods_on_page: Option<u64>,
     recorded_until: Option<SimTime>,
     is_secret: bool,
     language: Language,
@@ -51,6 +54,7 @@ impl<K: PartialEq, V> Cache<K, V> {
         let key = Key {
             branch: Branch::of(&scene.active.session),
             moment: if scene.active.is_running() { now - now % LIFETIME_MICROS } else { now },
+            pods_on_page: scene.context.is_on_page().then(|| scene.cluster.revision_of(Kind::Pod)),
             recorded_until: scene.recording().map(|recording| recording.until),
             is_secret: scene.is_secret(),
             language: scene.context.language(),
