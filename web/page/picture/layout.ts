@@ -135,7 +135,7 @@ class Pen {
     const placed = lanes.map(({ head, x }) =>
       this.#put(head, { x: x + inset, y: top + 2 + 2 * inset, width: width - 2 * inset }, "head"),
     );
-    const headsBottom = Math.max(top, ...placed.map((head) => bottom(head) + 1 + 2 * inset));
+    const headsBottom = Math.max(top, ...placed.map((head) => bottom(head) + 5));
     const usual = this.#density;
     for (const row of rows) {
       this.#density = row.isFolded ? Density.Folded : usual;
@@ -183,7 +183,7 @@ class Pen {
 
     // A client may stand beside the heads of the lanes, and a Service as far as its wire passes below them.
     const isClear = inLanes.length === 0 && !row.across && !row.isBand && row.left[0]?.shape !== "label";
-    const riseOfWire = this.#figure.isOverview ? 6 : SOCKET - 10;
+    const riseOfWire = this.#figure.isOverview ? 10 : SOCKET - 10;
     const rise = !isClear ? 0 : row.left[0]?.shape === "box" ? Number.POSITIVE_INFINITY : riseOfWire;
     this.y = Math.max(this.y, headsBottom - rise);
 

@@ -116,7 +116,7 @@ function Table({ headings, rows }: ResultTable) {
         {rows.map((row) => (
           <tr>
             {row.map((cell) => (
-              <td>{sentence(cell)}</td>
+              <td colSpan={row.length === 1 ? headings.length : undefined}>{sentence(cell)}</td>
             ))}
           </tr>
         ))}

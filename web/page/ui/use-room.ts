@@ -39,7 +39,8 @@ export function useRoom() {
     // In a sandbox, the history opens with the first action, which must not move the picture.
     const keepsWidth = isFitted || Boolean(find(".lab") && find(".outcome .now"));
     const least = Math.max(kept, keepsWidth ? 0 : DOCUMENT_WIDTH, isEmpty ? besideEmptyPicture() : 0);
-    fitStory(element.current, pane, least, isFitted);
+    // The steps of a scenario scroll, however wide their pane is.
+    fitStory(element.current, pane, least, isFitted && !find(".lab"));
   }, [occasion, story?.key, story?.nodes.length, chosen.story.value]);
 
   useLayoutEffect(() => {
