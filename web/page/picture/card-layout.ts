@@ -92,10 +92,12 @@ function withGauge(card: Card, width: number, density: number): SetCard | null {
 
 /** The status of a Pod stands behind its name, which is shortened for it. */
 function terse(card: Card, width: number): Card {
-  const [status] = card.lines ?? [];
+  const [status, next] = card.lines ?? [];
   if (card.shape === "note" && !status?.meter) return { ...card, lines: [] };
   if (card.shape !== "pod" || !status) return card;
   if (status.marks?.[0] === "ready") return { ...card, lines: [status] };
+  // The API server still says `Running`, which alone would mislead.
+  if (status.marks?.[0] === "unknown") return { ...card, lines: [{ ...(next ?? status), marks: status.marks }] };
 
   const room = width - widthOf(plain(status.words.at(-1)), "small") - 2 * CRAMPED_MARGIN - MARK_PITCH - 8;
   const name = whole(card.name, room, "code");
@@ -119,7 +121,7 @@ function set(card: Card, width: number, density: number): SetCard {
 
   const isBare = card.shape === "label" || card.shape === "note";
   const isNarrow = width < ICON_WIDTH_MIN;
-  const isCramped = isPod && !isWell && density === Density.Terse;
+  const isCramped = isPod && !isWell && mark !== "unknown" && density === Density.Terse;
   const isBrief = isWell ? density >= Density.Tight : isCramped;
   const isOneLine = isBrief && card.lines?.every((line, index) => index === 0 || line.isDetail);
   const own =

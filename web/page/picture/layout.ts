@@ -131,7 +131,7 @@ class Pen {
     const width = (across + gap) / heads.length - gap;
     const lanes = heads.map((head, index) => ({ head, x: first + index * (width + gap), width }));
 
-    const inset = this.#figure.isOverview && this.#density >= Density.Lean ? 0 : 2;
+    const inset = this.#figure.isOverview && this.#density >= Density.Lean && width >= 130 ? 0 : 2;
     const placed = lanes.map(({ head, x }) =>
       this.#put(head, { x: x + inset, y: top + 2 + 2 * inset, width: width - 2 * inset }, "head"),
     );
