@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_picture::Mark;
-use podlab_picture::control_plane::{Ailment, ControlPlane, Duty, Machine};
+use podlab_picture::control_plane::{Ailment, ControlPlane, Duty, Machine, PARTS};
 use podlab_session::ComponentName;
 
 use super::ink::Ink;
@@ -99,4 +99,30 @@ pub fn ailment_text(ailment: Ailment) -> &'static str {
         Ailment::NoSpace => "picture-ailment-nospace",
         Ailment::Unnamed => "picture-ailment-unnamed",
     }
+}
+
+/// What is wrong with a master that has power and a network.
+#[must_use]
+pub fn trouble(look: &Look<'_>, plane: &ControlPlane, machine: &Machine) -> Option<Phrase> {
+    let degraded = look.word("dashboard-state-degraded");
+    let mut parts = PARTS.into_iter().zip(machine.parts);
+    if let Some((part, _)) = parts.find(|(_, duty)| *duty == Duty::Down) {
+        let stopped = look.with("dashboard-state-stopped", &[("part", &part_name(look, part))]);
+        return Some(Ink::Bad.say(stopped).or(Ink::Bad.say(degraded)));
+    }
+    if !plane.quorum.holds() {
+        let alone = Ink::Busy.say(look.word("dashboard-state-alone"));
+        return Some(Ink::Busy.say(look.word("picture-no-quorum")).or(alone));
+    }
+
+    let ailment = machine.ailments.into_iter().flatten().next()?;
+    Some(Ink::Busy.say(look.word(ailment_text(ailment))).or(Ink::Busy.say(degraded)))
+}
+
+/// The names of the components that a master leads.
+#[must_use]
+pub fn led_parts(look: &Look<'_>, machine: &Machine) -> Vec<String> {
+    let parts = PARTS.into_iter().zip(machine.parts);
+    let led = parts.filter(|(_, duty)| matches!(duty, Duty::Leader | Duty::HoldsLease));
+    led.map(|(part, _)| part_name(look, part)).collect()
 }

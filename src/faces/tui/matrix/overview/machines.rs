@@ -3,13 +3,13 @@
 use ratatui::layout::Rect;
 
 use podlab_app::dashboard::scene::{Scene, node_key};
-use podlab_app::picture::control_plane::{ailment_text, machine_spot, part_name};
+use podlab_app::picture::control_plane::{led_parts, machine_spot, trouble};
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::lanes::{self, is_dead};
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_picture::Mark;
-use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
+use podlab_picture::control_plane::{ControlPlane, Duty, Machine};
 use podlab_picture::lane::{Lane, LaneUnit, NodeState, Power};
 
 use super::below_name;
@@ -103,30 +103,13 @@ fn note_of_master(
         return Some(timed.map_or(state.clone(), |timed| timed.or(state.clone())));
     }
 
-    let parts = PARTS.into_iter().zip(machine.parts);
-    if let Some((part, _)) = parts.clone().find(|(_, duty)| *duty == Duty::Down) {
-        let long = look.with("dashboard-state-stopped", &[("part", &part_name(look, part))]);
-        return Some(Ink::Bad.say(long).or(Ink::Bad.say(look.word("dashboard-state-degraded"))));
-    }
-    if !plane.quorum.holds() {
-        return Some(
-            Ink::Busy
-                .say(look.word("picture-no-quorum"))
-                .or(Ink::Busy.say(look.word("dashboard-state-alone"))),
-        );
-    }
-    if let Some(ailment) = machine.ailments.into_iter().flatten().next() {
-        return Some(
-            Ink::Busy
-                .say(look.word(ailment_text(ailment)))
-                .or(Ink::Busy.say(look.word("dashboard-state-degraded"))),
-        );
+    if let Some(trouble) = trouble(look, plane, machine) {
+        return Some(trouble);
     }
 
-    let led = parts.filter(|(_, duty)| matches!(duty, Duty::Leader | Duty::HoldsLease));
     // Without the components' names, several leaders would look like a split brain.
-    let leads_etcd = led.clone().any(|(_, duty)| duty == Duty::Leader);
-    let led = Vec::from_iter(led.map(|(part, _)| part_name(look, part)));
+    let leads_etcd = machine.parts.contains(&Duty::Leader);
+    let led = led_parts(look, machine);
     let short = if leads_etcd {
         look.word("dashboard-state-leads")
     } else {

@@ -2,14 +2,14 @@
 //! failure changes their words, and leaves the rest of the cluster in its place.
 
 use podlab_picture::Picture;
-use podlab_picture::control_plane::{ControlPlane, Duty, Machine, PARTS};
-use podlab_picture::lane::{Lane, Power};
+use podlab_picture::control_plane::{ControlPlane, Machine};
+use podlab_picture::lane::Lane;
 use podlab_picture::quota::Quota;
 use podlab_picture::service::Service;
 
 use super::Sketch;
 use super::parts::{Card, Line, Row, Shape, Share};
-use crate::picture::control_plane::{ailment_text, machine_spot, part_name};
+use crate::picture::control_plane::{led_parts, machine_spot, trouble};
 use crate::picture::ink::Ink;
 use crate::picture::look::Look;
 use crate::picture::phrase::Phrase;
@@ -53,35 +53,16 @@ fn master(look: &Look<'_>, plane: &ControlPlane, machine: &Machine) -> Card {
     let name = look.mark(mark).and(Ink::Strong.say(&*machine.name));
     Card {
         ink: if mark.is_well() { Ink::Muted } else { Ink::of(mark) },
-        corner: trouble(look, plane, machine).unwrap_or_else(|| leadership(look, machine)),
+        corner: lanes::power(look, machine.power)
+            .or_else(|| trouble(look, plane, machine))
+            .unwrap_or_else(|| leadership(look, machine)),
         spot: Some(machine_spot(machine)),
         ..Card::new(format!("machine {}", machine.name), Shape::Bar, name)
     }
 }
 
-fn trouble(look: &Look<'_>, plane: &ControlPlane, machine: &Machine) -> Option<Phrase> {
-    if machine.power != Power::On {
-        return lanes::power(look, machine.power);
-    }
-
-    let degraded = look.word("dashboard-state-degraded");
-    let mut parts = PARTS.into_iter().zip(machine.parts);
-    if let Some((part, _)) = parts.find(|(_, duty)| *duty == Duty::Down) {
-        let stopped = look.with("dashboard-state-stopped", &[("part", &part_name(look, part))]);
-        return Some(Ink::Bad.say(stopped).or(Ink::Bad.say(degraded)));
-    }
-    if !plane.quorum.holds() {
-        return Some(Ink::Busy.say(look.word("picture-no-quorum")));
-    }
-
-    let ailment = machine.ailments.into_iter().flatten().next()?;
-    Some(Ink::Busy.say(look.word(ailment_text(ailment))).or(Ink::Busy.say(degraded)))
-}
-
 fn leadership(look: &Look<'_>, machine: &Machine) -> Phrase {
-    let parts = PARTS.into_iter().zip(machine.parts);
-    let led = parts.filter(|(_, duty)| matches!(duty, Duty::Leader | Duty::HoldsLease));
-    let names = Vec::from_iter(led.map(|(part, _)| part_name(look, part)));
+    let names = led_parts(look, machine);
     let Some(first) = names.first() else {
         return Ink::Muted.say(look.word("picture-duty-standby"));
     };
