@@ -357,7 +357,7 @@ fn the_lab_goes_on_and_offers_to_repair_only_the_failure_that_is_left() {
     terminal.sees("You are back at 1:33").sees("roll back").types("0");
 
     terminal.sees("kubectl rollout undo").sees("Everything is healthy").types("0");
-    terminal.sees("There is nothing to repair");
+    terminal.sees("no repair to offer");
 }
 
 #[slow]
