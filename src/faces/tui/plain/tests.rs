@@ -84,6 +84,7 @@ fn shells_editors_faults_and_screens_are_within_reach() {
     ]));
 }
 
+#[slow]
 #[test]
 fn shell_lines_are_printed_without_prompts_or_echo() {
     let mut learner = Learner::new();
@@ -160,6 +161,7 @@ fn the_picture_is_read_out_without_the_answer_to_a_question() {
     insta::assert_snapshot!(learner.types(&["picture"]));
 }
 
+#[slow]
 #[test]
 fn the_note_on_a_refused_manifest_is_read_out_once() {
     let write = "echo '{apiVersion: v1, kind: namespace, metadata: {name: a}}' > a.yaml";
@@ -174,6 +176,7 @@ fn an_account_misses_nothing_that_happens_during_one_long_wait() {
     assert!(transcript.contains("Recovery took 5s."), "{transcript}");
 }
 
+#[slow]
 #[test]
 fn why_says_that_it_costs_a_hint_before_it_does() {
     let mut learner = Learner::new();
@@ -185,6 +188,7 @@ fn why_says_that_it_costs_a_hint_before_it_does() {
     assert_eq!(learner.app.session().unwrap().lesson().hints_taken(), 1);
 }
 
+#[slow]
 #[test]
 fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
     let mut learner = Learner::new();

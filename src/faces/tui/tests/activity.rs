@@ -1,12 +1,14 @@
 //! The marks of Pods that change, and the requests that flow to them.
 
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, frame, plain, sandbox, seen};
 use crate::capture::picture;
 
 const SCALE: &str = "space ; 'scale deployment web --replicas=5' enter wait:500ms";
 
+#[slow]
 #[test]
 fn whoever_scales_sees_it_without_leaving_the_shell() {
     for size in [SMALL, LARGE] {
@@ -15,6 +17,7 @@ fn whoever_scales_sees_it_without_leaving_the_shell() {
     }
 }
 
+#[slow]
 #[test]
 fn a_mark_fades_but_not_while_time_is_paused() {
     let mut app = sandbox(plain(), Language::English);
@@ -25,6 +28,7 @@ fn a_mark_fades_but_not_while_time_is_paused() {
     assert!(!after("space wait:4s").contains(" new]"));
 }
 
+#[slow]
 #[test]
 fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
     let shown = seen("space ; 'delete pod -l app=web --wait=false' enter esc 2 wait:300ms", LARGE);
@@ -32,6 +36,7 @@ fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
     assert_eq!((count(" -]"), count(" +]") + count(" new]")), (3, 3), "{shown}");
 }
 
+#[slow]
 #[test]
 fn lost_requests_are_shown_at_the_pod_that_loses_them() {
     let healthy = seen("2 space wait:2s", LARGE);

@@ -63,6 +63,7 @@ fn the_task_recommends_no_key_that_an_editor_would_take() {
     assert!(learner.press("ctrl-x").contains("Press enter to continue"));
 }
 
+#[slow]
 #[test]
 fn a_key_of_the_sheet_works_beside_every_pane_that_leaves_the_shell_its_keyboard() {
     for detour in ["", WHY, "? /", "'ssh node-1' enter"] {
@@ -71,6 +72,7 @@ fn a_key_of_the_sheet_works_beside_every_pane_that_leaves_the_shell_its_keyboard
     }
 }
 
+#[slow]
 #[test]
 fn after_a_rewind_the_recommended_keys_resume() {
     for before in ["?", STORAGE] {

@@ -256,6 +256,7 @@ fn chinese_keeps_its_columns() {
     }
 }
 
+#[slow]
 #[test]
 fn a_pod_can_be_deleted_from_the_table() {
     let shown = seen("3 ctrl-d enter", LARGE);
@@ -299,6 +300,7 @@ fn the_inside_of_a_pod_shows_its_processes_and_where_they_listen() {
     }
 }
 
+#[slow]
 #[test]
 fn a_service_shows_whom_it_finds_and_what_does_not_fit() {
     let shown = seen(": 'wiring' enter", LARGE);
@@ -322,6 +324,7 @@ fn a_request_is_drawn_from_machine_to_machine_and_told_hop_by_hop() {
     assert!(shown.contains("lost at"), "{shown}");
 }
 
+#[slow]
 #[test]
 fn a_load_is_shown_with_its_scheme() {
     let text =
@@ -438,6 +441,7 @@ fn sources(folder: &Path) -> Vec<(String, String)> {
     found
 }
 
+#[slow]
 #[test]
 fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
     let mut app = sandbox(plain(), Language::English);

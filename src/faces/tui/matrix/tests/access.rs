@@ -4,6 +4,7 @@ use insta::assert_snapshot;
 
 use podlab_picture::{Options, Show};
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::{LARGE, in_all_panes, lesson, play, read, seen, showing};
 
@@ -15,6 +16,7 @@ fn access() -> Options {
     showing(Show { access: true, ..Show::default() })
 }
 
+#[slow]
 #[test]
 fn a_binding_leads_to_its_role_or_is_broken() {
     let mut run = lesson("forbidden", &[ASK]);
@@ -45,6 +47,7 @@ fn a_refusal_brings_its_subject_into_the_picture_until_it_is_mended() {
     assert!(!seen(&run, &Options::default(), LARGE).contains("dashboard"));
 }
 
+#[slow]
 #[test]
 fn the_refusal_of_a_pod_is_found_in_its_log() {
     let commands =

@@ -7,6 +7,7 @@ use podlab_picture::service::Gap;
 use podlab_picture::{Mark, Options, Picture, Slots};
 use podlab_scenario::Language;
 use podlab_scenario::run::Run;
+use podlab_test_macros::slow;
 
 use super::lessons::PORTS;
 use super::{LARGE, PLAIN, lesson, look, painted, play, seen};
@@ -17,6 +18,7 @@ fn picture(run: &Run) -> Picture {
     Picture::of(run.cluster(), &Options::default())
 }
 
+#[slow]
 #[test]
 fn symptoms_say_that_something_fails_but_not_why() {
     let options = Options { symptoms_only: true, show: PORTS, ..Options::default() };

@@ -66,6 +66,7 @@ fn a_volume_without_a_pod_has_its_reclaim_policy() {
     assert_seen(&run, &Options::default(), &[], &["cannot start"]);
 }
 
+#[slow]
 #[test]
 fn the_replica_sets_of_many_pods_keep_their_rows() {
     let scale = "kubectl scale deployment web --replicas=30";
@@ -92,6 +93,7 @@ fn a_pod_whose_volume_does_not_mount_says_so() {
     assert_explains(&run, &["FailedMount", "emptyDir tmp"]);
 }
 
+#[slow]
 #[test]
 fn a_pod_that_was_killed_for_memory_names_its_limit() {
     let mut run = lesson("oom", &[]);

@@ -47,6 +47,7 @@ fn a_service_with_the_wrong_port_stops_short_of_its_pods() {
     assert_snapshot!("wrong-port-ascii", seen_in(ASCII, &run, &options, LARGE));
 }
 
+#[slow]
 #[test]
 fn a_rollout_has_two_replica_sets_and_a_ruler() {
     let fixes = r#"kubectl patch deployment checkout -p '{"spec":{"template":{"spec":{"containers":[{"name":"checkout","env":[{"name":"DRAIN","value":"25s"}],"readinessProbe":{"httpGet":{"path":"/ready","port":8080},"periodSeconds":2},"lifecycle":{"preStop":{"sleep":{"seconds":5}}}}]}}}}'"#;
@@ -57,6 +58,7 @@ fn a_rollout_has_two_replica_sets_and_a_ruler() {
     assert_snapshot!("rollout", in_all_panes(&run, &showing(Show { ruler: true, ..PORTS })));
 }
 
+#[slow]
 #[test]
 fn a_disk_stays_in_the_lane_of_its_dead_node() {
     let run = lesson(
@@ -71,12 +73,14 @@ fn a_disk_stays_in_the_lane_of_its_dead_node() {
     assert_snapshot!("disk-on-dead-node", in_all_panes(&run, &Options::default()));
 }
 
+#[slow]
 #[test]
 fn a_quota_shows_who_fills_it() {
     let run = lesson("quota", &["kubectl delete namespace trial", "wait 12s"]);
     assert_snapshot!("quota", in_all_panes(&run, &Options::default()));
 }
 
+#[slow]
 #[test]
 fn the_control_plane_opens_when_a_machine_fails() {
     let mut run = lesson("ha-masters", &[]);
@@ -108,6 +112,7 @@ fn a_crowded_cluster_folds_what_is_well() {
     assert_snapshot!("crowded", seen(&crowded(), &Options::default(), LARGE));
 }
 
+#[slow]
 #[test]
 fn an_ingress_leads_to_its_services_and_a_veil_hides_the_answer() {
     let run = lesson(

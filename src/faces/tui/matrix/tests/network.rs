@@ -13,6 +13,7 @@ fn symptoms() -> Options {
     Options { symptoms_only: true, ..Options::default() }
 }
 
+#[slow]
 #[test]
 fn a_policy_is_a_gate_that_names_whom_it_drops() {
     let commands = ["sed -i s/nobody-yet/api/ db.yaml", "kubectl apply -f db.yaml", "wait 8s"];
@@ -37,6 +38,7 @@ fn a_policy_is_a_gate_that_names_whom_it_drops() {
     assert_snapshot!("gates-read", readings.join("\n\n"));
 }
 
+#[slow]
 #[test]
 fn the_dns_servers_are_drawn_on_request_and_when_lookups_fail() {
     let mut run = lesson("corefile", &["wait 3s"]);
@@ -49,6 +51,7 @@ fn the_dns_servers_are_drawn_on_request_and_when_lookups_fail() {
     assert!(!hidden.to_lowercase().contains("dns"), "{hidden}");
 }
 
+#[slow]
 #[test]
 fn an_overloaded_dns_server_is_drawn() {
     let run = lesson("dns-outage", &["wait 15s"]);

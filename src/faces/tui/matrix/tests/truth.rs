@@ -58,6 +58,7 @@ fn a_service_keeps_its_row_and_shows_its_labels_when_its_selector_changes() {
     assert!(!has_arrow("shop-blue"), "{after}");
 }
 
+#[slow]
 #[test]
 fn each_disk_lies_in_the_row_of_its_claim() {
     let mut run = lesson("statefulset", &["kubectl scale statefulset db --replicas=3", "wait 40s"]);
@@ -69,6 +70,7 @@ fn each_disk_lies_in_the_row_of_its_claim() {
     assert_eq!(rows, [0, 1, 2].map(|it| row_of(&shown, &format!("disk data-db-{it}"))), "{shown}");
 }
 
+#[slow]
 #[test]
 fn an_evicted_pod_says_so_and_the_meters_show_memory() {
     let run = lesson("evicted", &["wait 60s"]);
@@ -103,6 +105,7 @@ fn a_part_of_the_control_plane_that_runs_says_what_ails_it() {
     }
 }
 
+#[slow]
 #[test]
 fn an_api_server_is_overloaded_while_a_shared_level_is_full() {
     let mut run = lesson("greedy-agent", &["kubectl label nodes --all telemetry=on", "wait 40s"]);
@@ -142,6 +145,7 @@ fn pods_that_answer_unseen_keep_their_service_whole() {
     assert!(picture.services().all(|service| service.gap.is_none()));
 }
 
+#[slow]
 #[test]
 fn a_route_that_is_not_accepted_has_no_clients() {
     let run = lesson("new-door", &["wait 5s"]);
@@ -199,6 +203,7 @@ fn the_ruler_follows_the_pod_that_was_deleted_last() {
     }
 }
 
+#[slow]
 #[test]
 fn the_first_lost_request_of_a_slow_client_is_not_every_request() {
     let mut run = served(1);
@@ -217,6 +222,7 @@ fn the_first_lost_request_of_a_slow_client_is_not_every_request() {
     assert!(seen(&run, &symptoms, LARGE).trim_end().ends_with("all requests fail."));
 }
 
+#[slow]
 #[test]
 fn a_failed_handshake_is_not_lost_at_a_pod() {
     let commands = [

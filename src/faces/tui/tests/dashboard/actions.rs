@@ -128,6 +128,7 @@ fn an_action_hits_the_selected_pod_and_the_selection_follows_its_replacement() {
     assert!(selected.kind == Kind::Pod && selected != sibling && selected.name.starts_with("web-"));
 }
 
+#[slow]
 #[test]
 fn quick_presses_of_plus_add_up() {
     let mut user = open(&LAB, SMALL);

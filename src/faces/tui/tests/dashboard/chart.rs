@@ -23,6 +23,7 @@ impl Learner {
     }
 }
 
+#[slow]
 #[test]
 fn the_sign_of_a_stopping_pod_is_explained() {
     for size in [SMALL, LARGE] {

@@ -15,6 +15,7 @@ fn rows_from(user: &mut Learner, word: &str) -> Vec<String> {
     rows.map(|row| row.split('│').next().unwrap_or(row).to_owned()).collect()
 }
 
+#[slow]
 #[test]
 fn a_pod_gets_the_longest_name_that_fits() {
     let mut user = open(&BOOKSHOP, HUGE);

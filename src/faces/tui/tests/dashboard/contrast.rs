@@ -5,6 +5,7 @@ use ratatui::style::{Color, Modifier};
 use podlab_app::symbols::{Glyphs, Meaning};
 use podlab_engine::SortedSet;
 use podlab_scenario::Language;
+use podlab_test_macros::slow;
 
 use super::{LAB, open_in};
 use crate::capture::picture;
@@ -26,6 +27,7 @@ fn contrast(one: Color, other: Color) -> f64 {
     one.max(other) / one.min(other)
 }
 
+#[slow]
 #[test]
 fn every_letter_and_digit_stands_out_from_its_ground() {
     let steps = [

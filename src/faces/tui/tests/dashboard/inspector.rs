@@ -8,6 +8,7 @@ use crate::tests::{LARGE, SMALL};
 /// A field that only `kubectl describe` prints.
 const DESCRIBED: &str = "Service Account:";
 
+#[slow]
 #[test]
 fn it_opens_on_describe_only_for_a_healthy_object() {
     let mut user = open(&LAB, SMALL);

@@ -46,6 +46,7 @@ fn a_letter_starts_a_command_and_none_of_its_signs_is_an_action() {
     assert_eq!(user.front(), ScreenName::Dashboard);
 }
 
+#[slow]
 #[test]
 fn the_habits_of_vim_change_nothing() {
     for habit in ["esc ctrl-d enter", "esc ':q' enter", "esc enter enter"] {
@@ -118,6 +119,7 @@ fn scripted_keys_keep_their_meaning() {
     assert_eq!(user.step_count(), 0);
 }
 
+#[slow]
 #[test]
 fn from_home_a_pod_is_pending_after_two_keys() {
     let app = crate::tests::app(podlab_scenario::Language::English, crate::tests::plain());
@@ -131,6 +133,7 @@ fn from_home_a_pod_is_pending_after_two_keys() {
     insta::assert_snapshot!("pending-120x36", user.screen());
 }
 
+#[slow]
 #[test]
 fn full_width_signs_are_keys_except_in_text() {
     let mut user = open(&LAB, SMALL);
@@ -148,6 +151,7 @@ fn full_width_signs_are_keys_except_in_text() {
     assert!(screen.matches("（３）？").count() == 2, "{screen}");
 }
 
+#[slow]
 #[test]
 fn full_width_signs_are_keys_in_a_lesson_and_at_home() {
     let mut learner = Learner::in_lesson_like("sandbox", SMALL);

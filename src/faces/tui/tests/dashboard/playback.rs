@@ -127,6 +127,7 @@ fn each_step_waits_with_its_text_its_target_and_the_previous_result() {
     assert_eq!((user.seconds(), user.clock()), (65, Some(Clock::BeforeEnding)));
 }
 
+#[slow]
 #[test]
 fn the_ending_compares_the_steps_and_leads_back_to_one() {
     let mut user = watch_text(FILE);
@@ -159,6 +160,7 @@ fn nothing_waits_for_a_script_or_in_a_file_without_say() {
     }
 }
 
+#[slow]
 #[test]
 fn a_step_at_the_start_waits_too() {
     let mut user = watch_text(&FILE.replace("at: 3s", "at: 0s"));
@@ -168,6 +170,7 @@ fn a_step_at_the_start_waits_too() {
     assert_eq!(user.seconds(), 14);
 }
 
+#[slow]
 #[test]
 fn a_command_a_skip_and_a_look_back_do_not_pass_a_step() {
     let mut user = watch_text(FILE);
@@ -216,6 +219,7 @@ fn expectations_after_an_action_of_the_user_say_so() {
     }
 }
 
+#[slow]
 #[test]
 fn the_source_marks_the_current_entry_and_opens_the_editor() {
     let mut user = watch_text(FILE);

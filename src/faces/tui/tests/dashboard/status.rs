@@ -61,6 +61,7 @@ fn a_blocked_database_is_named_with_its_share_of_the_requests() {
     assert!(screen.contains("1 of 11") && screen.contains("/order"), "{screen}");
 }
 
+#[slow]
 #[test]
 fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
     let mut user = open(&LAB, SMALL);
@@ -76,6 +77,7 @@ fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
     assert_eq!(names, ["web", "worker"], "{}", user.told());
 }
 
+#[slow]
 #[test]
 fn one_of_several_nodes_that_refuse_a_pod_is_not_its_cause() {
     let mut user = open(&LAB, SMALL);
@@ -88,6 +90,7 @@ fn one_of_several_nodes_that_refuse_a_pod_is_not_its_cause() {
     assert_eq!(status.rows[0].causes[0].kind, Kind::Pod, "{}", user.told());
 }
 
+#[slow]
 #[test]
 fn a_pvc_that_is_still_terminating_is_not_repaired() {
     let mut user = with_broken_service();

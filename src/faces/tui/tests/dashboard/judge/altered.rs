@@ -3,6 +3,7 @@
 use podlab_app::lab::saving::Saved;
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
+use podlab_test_macros::slow;
 
 use super::DEPOT;
 use super::claims::Claims;
@@ -64,6 +65,7 @@ fn an_altered_status_is_rejected() {
     );
 }
 
+#[slow]
 #[test]
 fn a_useless_repair_a_missing_repair_and_an_altered_result_are_rejected() {
     let mut player = Player::new(&DEPOT, 1);

@@ -21,6 +21,7 @@ use podlab_app::lab::saving::Saved;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::{Run, load};
 use podlab_session::Session;
+use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB};
 use player::Player;
@@ -70,6 +71,7 @@ fn the_dashboard_agrees_with_the_cluster_in_random_sessions() {
     assert!(failed.is_empty(), "{} of the seeds {seeds} have violations: {failed:?}", failed.len());
 }
 
+#[slow]
 #[test]
 fn a_change_just_before_a_failure_is_saved() {
     let mut player = Player::new(&LAB, 1);
