@@ -72,17 +72,22 @@ pub(super) fn with_plain_paths(mut words: Vec<OsString>) -> Vec<OsString> {
     let is_command =
         |word: &OsString| super::CommandLine::command().find_subcommand(word).is_some();
     let is_path = |word: &OsString| Path::new(word).exists();
-    match words.get(1) {
-        Some(first) if first == "lab" || first == "-f" => words.retain(|word| word != "-f"),
-        Some(first) if is_path(first) && !is_command(first) => {}
-        _ => return words,
+    let is_operand = |word: &OsString| !word.to_string_lossy().starts_with('-');
+    let Some(first) = words.get(1) else { return words };
+    let starts_with_flag = first == "-f";
+    if !starts_with_flag && first != "lab" && (!is_path(first) || is_command(first)) {
+        return words;
     }
 
-    if let [_, first, second, ..] = &words[..]
-        && first != "lab"
-        && is_path(first)
-        && is_path(second)
-    {
+    // One without a path stays, so that the parser refuses it.
+    while let Some(at) = words.windows(2).position(|pair| pair[0] == "-f" && is_operand(&pair[1])) {
+        words.remove(at);
+    }
+
+    // `lab` also names a path that does not exist, where the parser would see a wrong command.
+    let has_several = words.get(2).is_some_and(|word| is_operand(word) && !is_command(word));
+    let is_missing = starts_with_flag && !is_path(&words[1]);
+    if words[1] != "lab" && is_operand(&words[1]) && (has_several || is_missing) {
         words.insert(1, "lab".into());
     }
     words

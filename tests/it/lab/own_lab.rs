@@ -174,6 +174,20 @@ fn several_files_open_together_and_without_their_neighbours() {
     assert!(code == 2 && output.contains("app: open a folder"), "{output}");
 }
 
+#[test]
+fn a_misspelt_path_and_a_flag_without_a_path_are_refused() {
+    let folder = folder_with_three_files();
+    for (line, message) in [
+        ("-f typo.yaml", "typo.yaml: no such file"),
+        ("svc.yaml typo.yaml", "typo.yaml: no such file"),
+        ("-f", "'-f'"),
+        ("lab -f --plain", "'-f'"),
+    ] {
+        let (code, output) = podlab(folder.path(), line);
+        assert!(code == 2 && output.contains(message), "{line}: {output}");
+    }
+}
+
 #[slow]
 #[test]
 fn paths_open_with_or_without_the_flag_of_kubectl_and_are_followed() {
