@@ -9,7 +9,7 @@ use podlab_engine::SimTime;
 use crate::Picture;
 use crate::echo::Echo;
 use crate::mark::{Id, Mark};
-use crate::pod::{Hindrance, PodCard};
+use crate::pod::{ContainerRole, Hindrance, PodCard};
 use crate::problem::{self, Dated, Problem};
 use crate::workload::{Progress, Workload};
 
@@ -123,11 +123,17 @@ fn latest_change(picture: &Picture) -> Option<News> {
         Mark::Done => Headline::Completed { pod },
         Mark::Ready => Headline::Ready { pod, node: card.node.clone()? },
         // The kubelet reports the containers' exit a moment before the Pod's phase.
-        Mark::Starting if card.status == "Completed" => Headline::Completed { pod },
+        Mark::Starting if has_finished_its_work(card) => Headline::Completed { pod },
         Mark::Starting => Headline::Starting { pod, node: card.node.clone()? },
         _ => return None,
     };
     Some(News { at: Some(card.since), what })
+}
+
+/// kubectl's STATUS does not tell: it is `Completed` while another container runs and is not ready.
+fn has_finished_its_work(card: &PodCard) -> bool {
+    let mut apps = card.containers.iter().filter(|container| container.role == ContainerRole::App);
+    apps.all(|container| container.mark == Mark::Done)
 }
 
 /// The Pod of the newest ReplicaSet that last became ready, for a Pod of an older one.

@@ -275,3 +275,16 @@ fn a_pod_whose_container_has_completed_is_not_said_to_be_starting() {
     }
     assert!(has_completed);
 }
+
+#[test]
+fn a_pod_has_not_completed_while_one_of_its_containers_runs() {
+    let pod = "{apiVersion: v1, kind: Pod, metadata: {name: pair}, spec: {restartPolicy: Never,
+        containers: [{name: a, image: busybox, command: [echo, done]},
+            {name: b, image: nginx, readinessProbe: {tcpSocket: {port: 81}}}]}}";
+    let run = two_nodes(&[&apply(pod), "wait 30s"]);
+
+    // kubectl counts only ready containers as running.
+    let picture = Picture::of(run.cluster(), &Options::default());
+    assert!(picture.pods().any(|pod| pod.status == "Completed"));
+    assert_says(&run, &["not ready yet"], &["pair has completed"]);
+}
