@@ -248,9 +248,9 @@ spec:
           pods('default', 'app=shop').exists(p, !p.deleting &&
           logs('default', p.name).contains('good morning, open 9 to 22'))
         unmet:
-          en: Keep watching the log, for up to a minute and a half.
-          zh-Hant: 請繼續觀察日誌，最多一分半鐘。
-          zh-Hans: 请继续观察日志，最多一分半钟。
+          en: The log doesn't show the new opening hours yet. Keep watching it for up to a minute and a half.
+          zh-Hant: 日誌還沒有顯示新的營業時間。請繼續觀察，最多一分半鐘。
+          zh-Hans: 日志还没有显示新的营业时间。请继续观察，最多一分半钟。
     hints:
     - en: Patch the ConfigMap, and wait. Don't delete or restart the Pod.
       zh-Hant: 改 ConfigMap，讓時間過去。Pod 要保持原樣。

@@ -146,9 +146,9 @@ spec:
       parts:
       - expr: exits('kube-system', 'k8s-app=kube-dns').exists(e, e.reason == 'OOMKilled')
         unmet:
-          en: Wait and watch. This takes up to a minute.
-          zh-Hant: 請等待並觀察，最多需要一分鐘。
-          zh-Hans: 请等待并观察，最多需要一分钟。
+          en: The full effect isn't visible yet. Keep watching for up to a minute.
+          zh-Hant: 影響還沒有完全顯現。請繼續觀察，最多需要一分鐘。
+          zh-Hans: 影响还没有完全显现。请继续观察，最多需要一分钟。
     hints:
     - en: There is nothing to fix in this step. If you changed CoreDNS, type `undo`.
       zh-Hant: 這一步不用修任何東西。如果你改過 CoreDNS，請輸入 `undo`。

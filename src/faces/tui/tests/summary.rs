@@ -20,6 +20,21 @@ spec:
   - say: Drink.
 "#;
 
+const ADVICE: &str = r#"
+apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: tea}
+spec:
+  title: Tea
+  steps:
+  - say: Brew.
+    goal:
+      title: Create tea
+      parts:
+      - {expr: "exists('Namespace', 'tea')", unmet: There is no tea. Boil water., met: tea is ready}
+  debrief: Enjoy.
+"#;
+
 fn solved(lesson: &str) -> Learner {
     let mut learner = Learner::at(lesson, SMALL);
     for line in &catalog::find(lesson).unwrap().unwrap().spec().solutions[0].run {
@@ -38,6 +53,19 @@ fn the_ending_compares_before_and_after_on_one_screen() {
     let row = screen.lines().find(|row| row.contains("worker")).unwrap();
     assert!(row.contains("137") && row.contains("code 0"), "{screen}");
     assert!(screen.contains("2 Open") && !screen.contains("shows more"), "{screen}");
+}
+
+#[slow]
+#[test]
+fn the_ending_repeats_what_was_missing_without_the_advice() {
+    let mut learner = Learner::of(load("tea.yaml", ADVICE).unwrap().into(), SMALL);
+    learner.press("wait:10s 'kubectl create ns tea' enter wait:2s");
+    learner.go_on(&mut |_, _| {});
+
+    let screen = learner.screen();
+    assert!(learner.session().lesson().is_finished(), "{screen}");
+    let row = screen.lines().find(|row| row.contains("There is no tea.")).expect(&screen);
+    assert!(row.contains("tea is ready") && !screen.contains("Boil"), "{screen}");
 }
 
 #[slow]
