@@ -44,6 +44,12 @@ impl Key {
         Self { name: name.into(), hint, target, danger: Danger::None }
     }
 
+    /// A key that runs `action` when it is clicked.
+    #[must_use]
+    pub fn button(name: impl Into<String>, hint: &'static str, action: Action) -> Self {
+        Self::new(name, hint, Some(Target::Button(action)))
+    }
+
     fn of(entry: Entry, target: fn(Action) -> Target) -> Self {
         let key = Self::new(entry.chord.caption(), entry.hint, Some(target(entry.action)));
         Self { danger: entry.danger, ..key }
@@ -161,7 +167,7 @@ pub fn at_prompt(context: &Context<'_>, active: &ActiveSession, seen: &Seen) -> 
 }
 
 fn in_shell(hint: &'static str, action: Action) -> Key {
-    Key::new(name_on(ScreenName::Prompt, &action), hint, Some(Target::Button(action)))
+    Key::button(name_on(ScreenName::Prompt, &action), hint, action)
 }
 
 fn back_to_story() -> Key {

@@ -5,10 +5,8 @@ use ratatui::layout::Rect;
 
 use podlab_app::action::{Action, ClassCommand};
 use podlab_app::guidance::keys::Key;
-use podlab_app::keymap::Danger;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
-use podlab_app::target::Target;
 use podlab_classroom::scoreboard::{Ranked, ScoreRow, Scoreboard};
 use podlab_classroom::weights::Percent;
 
@@ -82,13 +80,10 @@ impl Screen for ResultList {
     }
 
     fn footer_keys(&self, _context: &ScreenContext<'_>) -> Option<Vec<Key>> {
-        let key = |name: &str, hint, action| Key {
-            name: name.to_owned(),
-            hint,
-            target: Some(Target::Button(action)),
-            danger: Danger::None,
-        };
-        Some(vec![key("enter", "key-update", Action::Enter), key("esc", "key-back", Action::Back)])
+        Some(vec![
+            Key::button("enter", "key-update", Action::Enter),
+            Key::button("esc", "key-back", Action::Back),
+        ])
     }
 
     fn paint(
