@@ -2393,6 +2393,7 @@ key-class-open = open
 key-class-mark = mark
 key-class-unmark = unmark all
 key-class-write = write
+key-class-send = send
 key-class-lesson = lesson
 key-class-results = results
 key-update = update

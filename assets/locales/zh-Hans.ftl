@@ -2247,6 +2247,7 @@ key-class-open = 查看
 key-class-mark = 勾选
 key-class-unmark = 取消勾选
 key-class-write = 留言
+key-class-send = 发送
 key-class-lesson = 课程
 key-class-results = 成绩
 key-update = 更新

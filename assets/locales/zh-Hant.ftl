@@ -2247,6 +2247,7 @@ key-class-open = 查看
 key-class-mark = 勾選
 key-class-unmark = 取消勾選
 key-class-write = 留言
+key-class-send = 送出
 key-class-lesson = 課程
 key-class-results = 成績
 key-update = 更新

@@ -35,7 +35,8 @@ fn a_seat_types_along_with_a_presentation_and_the_next_lesson_wipes_the_blackboa
     room.does(late, "ctrl-o down enter enter", "namespace/shown created");
     room.does(TEACHER, "? q", "(?s)not answered yet.*kubectl create namespace shown");
 
-    room.does(TEACHER, "m 'Two more minutes' enter", "Sending");
+    room.does(TEACHER, "m 'Two more minutes'", "enter send +esc back");
+    room.does(TEACHER, "enter", "Sending");
     room.does(late, "", "Two more minutes");
     room.does(TEACHER, "n enter down enter", "Sending");
     let screen = room.does(late, "", "Where are objects stored");

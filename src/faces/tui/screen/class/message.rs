@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use podlab_app::action::{Action, ClassCommand};
+use podlab_app::guidance::keys;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::web::command::{Button, Command, Key};
@@ -67,6 +68,13 @@ impl Screen for MessageLine {
             _ => {}
         }
         vec![UiCommand::Handled]
+    }
+
+    fn footer_keys(&self, _context: &ScreenContext<'_>) -> Option<Vec<keys::Key>> {
+        Some(vec![
+            keys::Key::button("enter", "key-class-send", Action::Enter),
+            keys::Key::button("esc", "key-back", Action::Back),
+        ])
     }
 
     fn receive_text(&mut self, text: &str) {
