@@ -41,7 +41,7 @@ fn the_results_are_ranked_and_equal_grades_share_a_rank() {
 
     let mut screen = room.does(TEACHER, "r", "/results/");
     for _ in 0..20 {
-        if screen.contains("still being graded") {
+        if screen.contains("not up to date") {
             screen = room.does(TEACHER, "enter", "/results/");
         }
     }
