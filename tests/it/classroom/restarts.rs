@@ -89,6 +89,6 @@ fn a_start_says_that_lessons_are_neither_dropped_nor_reordered() {
     let start = |arguments: &[&str]| Server::start(folder.path(), arguments);
     assert!(!start(&[EXAM, "hello-pod"]).greeting.contains("programme"));
 
-    assert_says(&start(&["hello-pod"]), "unless you use --remove: quiz");
+    assert_says(&start(&["hello-pod"]), "to take lessons out): quiz");
     assert_says(&start(&["hello-pod", EXAM]), "keeps its order");
 }

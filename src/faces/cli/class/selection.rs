@@ -91,7 +91,7 @@ impl Selection {
             ("Added to the programme", list(added)),
             ("Updated lessons", list(edited)),
             ("Removed from the programme (work is kept)", list(self.taken_out(class))),
-            ("Lessons added earlier stay in the programme unless you use --remove", list(staying)),
+            ("Still in the programme (use --remove to take lessons out)", list(staying)),
         ];
         let lists = lists.into_iter().filter(|(_, names)| !names.is_empty());
         let mut remarks = Vec::from_iter(lists.map(|(what, names)| format!("{what}: {names}.")));
