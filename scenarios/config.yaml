@@ -248,7 +248,7 @@ spec:
           pods('default', 'app=shop').exists(p, !p.deleting &&
           logs('default', p.name).contains('good morning, open 9 to 22'))
         unmet:
-          en: The log doesn't show the new opening hours yet. Keep watching it for up to a minute and a half.
+          en: The log doesn't show the new hours yet. This takes up to 90 seconds.
           zh-Hant: 日誌還沒有顯示新的營業時間。請繼續觀察，最多一分半鐘。
           zh-Hans: 日志还没有显示新的营业时间。请继续观察，最多一分半钟。
     hints:

@@ -146,7 +146,7 @@ spec:
       parts:
       - expr: exits('kube-system', 'k8s-app=kube-dns').exists(e, e.reason == 'OOMKilled')
         unmet:
-          en: The full effect isn't visible yet. Keep watching for up to a minute.
+          en: The full effect isn't visible yet. This takes up to a minute.
           zh-Hant: 影響還沒有完全顯現。請繼續觀察，最多需要一分鐘。
           zh-Hans: 影响还没有完全显现。请继续观察，最多需要一分钟。
     hints:

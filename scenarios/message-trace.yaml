@@ -252,9 +252,9 @@ spec:
           zh-Hans: Deployment `news` 必须像 `news.yaml` 那样要求两个 Pod。
       - expr: pods('default', 'app=news').filter(p, has(p.metadata.ownerReferences)).size() >= 2
         unmet:
-          en: "`news` doesn't have two Pods yet. A component can take up to 30 seconds to become active."
-          zh-Hant: "`news` 還沒有兩個 Pod。元件啟動後，最多要 30 秒才會開始工作。"
-          zh-Hans: "`news` 还没有两个 Pod。组件启动后，最多要 30 秒才开始工作。"
+          en: "`news` has too few Pods. A component can take 30 s to become active."
+          zh-Hant: "`news` 的 Pod 不夠。元件啟動後，最多要 30 秒才會開始工作。"
+          zh-Hans: "`news` 的 Pod 不够。组件启动后，最多要 30 秒才开始工作。"
     hints:
     - en: Which component watches Deployments and reacts to them?
       zh-Hant: 哪個元件會監看 Deployment 並做出反應？

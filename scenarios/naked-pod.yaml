@@ -121,9 +121,9 @@ spec:
       - expr: get('Deployment', 'default', 'looked-after').readyReplicas == 2
         met: {en: the cluster has settled, zh-Hant: 叢集已穩定, zh-Hans: 集群已稳定}
         unmet:
-          en: "`looked-after` doesn't have exactly two ready Pods. Keep it at two replicas, and wait a few seconds."
-          zh-Hant: "`looked-after` 就緒的 Pod 不是剛好兩個。請維持兩個副本，再等幾秒鐘。"
-          zh-Hans: "`looked-after` 就绪的 Pod 不是正好两个。请保持两个副本，再等几秒钟。"
+          en: "`looked-after` doesn't have exactly two ready Pods yet."
+          zh-Hant: "`looked-after` 就緒的 Pod 還不是剛好兩個。"
+          zh-Hans: "`looked-after` 就绪的 Pod 还不是正好两个。"
       hold: 2s
     hints:
     - en: Both commands are shown above. Type them in the shell, or click them.
