@@ -156,6 +156,13 @@ export type ClassBar = {
   remarks: Remark[];
 };
 
+export type ClickedRow = {
+  detail: string;
+  index: number;
+  label: string;
+  opens: boolean;
+};
+
 export type Column = {
   answered: number;
   clock: string;
@@ -181,7 +188,8 @@ export type Command =
   | { do: "searchReference"; words: string }
   | { do: "backToStory" }
   | { do: "toStory"; key: Key }
-  | { do: "storyRow"; index: number; opens: boolean }
+  | { do: "labRow" } & ClickedRow
+  | { do: "labEntry"; index: number }
   | { do: "task"; index: number }
   | { do: "part"; index: number }
   | { do: "check" }
@@ -206,6 +214,7 @@ export type Command =
   | { do: "toFront"; key: Key }
   | { do: "offered"; name: string }
   | { do: "row"; index: number; opens: boolean }
+  | { do: "dialogRow" } & ClickedRow
   | { do: "filter"; text: string }
   | { do: "lookAt"; millis: number }
   | { do: "present" }

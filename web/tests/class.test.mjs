@@ -281,10 +281,15 @@ test("300 seats answer a failure in a summary that unfolds, and the projector co
   await sees(teacher, "Participants: 300");
 
   await click(teacher, "Send a failure");
-  await teacher.getByRole("dialog").getByRole("searchbox").fill("node");
   await picture(teacher, "class-failures");
-  await click(teacher.getByRole("dialog"), "A node loses power");
-  await sees(teacher, "No answer: 300");
+  // In one task, so that the click always comes before the list is filtered, as it can on a busy computer.
+  await teacher.getByRole("dialog").getByRole("button", { name: "A node loses power" }).evaluate((row) => {
+    const search = row.closest("dialog").querySelector("input");
+    search.value = "node";
+    search.dispatchEvent(new Event("input", { bubbles: true }));
+    row.click();
+  });
+  await sees(teacher, /Sent: A node loses power\s*No answer: 300/);
 
   const answer = async ({ secret }, number) => {
     const cost = { requestsLost: [null, 0, number][number % 3], secondsWithoutPod: 0, secondsWithoutChanges: 0, hasLostData: false, recovery: { afterSeconds: 47 } };

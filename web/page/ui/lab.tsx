@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { perform } from "../app.ts";
-import type { LabBlock, Node, RowLook, Sentence } from "../protocol.ts";
+import type { Command, LabBlock, Node, RowLook, Sentence } from "../protocol.ts";
 import { text } from "../texts.ts";
 import { Action, act, focusShell, isTouch } from "./action.tsx";
 import { Icon } from "./icon.tsx";
@@ -142,7 +142,8 @@ function sentence({ text, meaning }: Sentence) {
 /** The first click on a failure shows what it would do, and only the second causes it. */
 function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
   const isHeading = look === "folded" || look === "unfolded";
-  const opens = !isEntry(look) && (isChosen || isHeading || look === "account");
+  const opens = isChosen || isHeading || look === "account";
+  const command: Command = isEntry(look) ? { do: "labEntry", index } : { do: "labRow", index, label: title, detail, opens };
   const isGood = look === "repair" || look === "survived";
   const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry(look) ? "bolt" : "back";
   const [, number, clock, words = title] = (isEntry(look) && ENTRY_TITLE.exec(title)) || [];
@@ -153,7 +154,7 @@ function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"ro
       disabled={look === "coming"}
       aria-current={isChosen}
       aria-expanded={isHeading ? look === "unfolded" : undefined}
-      onClick={(event) => act({ do: "storyRow", index, opens }, event)}
+      onClick={(event) => act(command, event)}
     >
       {clock ? (
         <>
@@ -173,11 +174,7 @@ function Moment({ moment: { index, clock, sentences, isChosen } }: { moment: Blo
       {index === null ? (
         <b>{clock}</b>
       ) : (
-        <button
-          type="button"
-          title={text("lookAtMoment")}
-          onClick={(event) => act({ do: "storyRow", index, opens: false }, event)}
-        >
+        <button type="button" title={text("lookAtMoment")} onClick={(event) => act({ do: "labEntry", index }, event)}>
           {clock}
         </button>
       )}

@@ -238,13 +238,11 @@ impl Screen for FaultPalette {
         let cursor = self.cursor_in(&rows);
         let shown = rows.iter().enumerate().map(|(index, row)| {
             // The first click shows what a fault would hit, and only a button causes it.
-            let command = Command::Row { index, opens: !row.others.is_empty() };
-            let button = Button::new(context.text(caption(&row.first.fault)), command);
-            content::Row {
-                button: button.main_if(cursor == Some(index)),
-                detail: targets(row, context),
-                meaning: if row.first.is_repair { Meaning::Good } else { Meaning::Bad },
-            }
+            let opens = !row.others.is_empty();
+            let label = context.text(caption(&row.first.fault));
+            let shown = content::Row::new(index, &label, &targets(row, context), opens);
+            let meaning = if row.first.is_repair { Meaning::Good } else { Meaning::Bad };
+            content::Row { meaning, ..shown.chosen_if(cursor == Some(index)) }
         });
 
         let button = |text, key| Button::new(context.text(text), Command::ToFront { key });

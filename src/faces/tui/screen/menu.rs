@@ -7,7 +7,6 @@ use ratatui::text::Span;
 use podlab_app::action::Action;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
-use podlab_app::web::command::{Button, Command};
 use podlab_app::web::content::{Content, Dialog, Remark, Row};
 
 use super::ui_command::UiCommand;
@@ -223,9 +222,7 @@ impl Screen for Menu {
             let heading = self.heading(item);
             // A key may stand behind a label, in a column of its own.
             let (label, detail) = label.split_once("  ").unwrap_or((label, heading));
-            let button = Button::new(label, Command::Row { index, opens: true })
-                .main_if(index == self.cursor);
-            Row { button, detail: detail.trim().to_owned(), meaning: Meaning::Text }
+            Row::new(index, label, detail.trim(), true).chosen_if(index == self.cursor)
         });
         let mut remarks = vec![
             Remark { text: self.question.clone(), meaning: Meaning::Text },

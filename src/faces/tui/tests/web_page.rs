@@ -271,3 +271,55 @@ fn the_note_on_a_refused_manifest_follows_its_output() {
     visitor.update(Occasion::Other);
     assert!(visitor.parts.to_string().contains(super::why::NOTE), "{}", visitor.parts);
 }
+
+fn at_menu_of_failures() -> Visitor {
+    let mut visitor = Visitor::at("lab");
+    visitor.send(&json!({"do": "press", "key": "fault"}));
+    visitor
+}
+
+/// The commands that the page sends for a click on each failure in the lab's menu.
+fn clicks_on_failures(visitor: &Visitor) -> Vec<Value> {
+    let rows = objects(&visitor.parts["story"]).into_iter().filter(|row| row["look"] == "failure");
+    let click = |row: &Value| {
+        json!({"do": "labRow", "index": row["index"], "label": row["title"],
+            "detail": row["detail"], "opens": row["isChosen"]})
+    };
+    rows.map(click).collect()
+}
+
+#[slow]
+#[test]
+fn a_click_chooses_its_failure_after_a_search_has_moved_it() {
+    let mut visitor = at_menu_of_failures();
+    let click_on_service = |visitor: &Visitor| {
+        let mut clicks = clicks_on_failures(visitor).into_iter();
+        clicks.find(|click| click["label"] == "A Service selects no Pod").unwrap()
+    };
+    let early = click_on_service(&visitor);
+    visitor.send(&json!({"do": "filter", "text": "Pod"}));
+    let moved = click_on_service(&visitor);
+    assert_ne!(moved["index"], early["index"]);
+    assert_eq!(moved["opens"], false);
+
+    visitor.send(&early);
+
+    assert_eq!(click_on_service(&visitor)["opens"], true);
+}
+
+#[slow]
+#[test]
+fn a_click_injects_nothing_after_a_search_has_hidden_its_failure() {
+    let mut visitor = at_menu_of_failures();
+    let early = clicks_on_failures(&visitor).remove(0);
+    assert_eq!(early["opens"], true);
+    visitor.send(&json!({"do": "filter", "text": "loses power"}));
+    let menu = visitor.parts["story"].clone();
+
+    visitor.send(&early);
+    assert_eq!(visitor.parts["story"], menu);
+
+    visitor.send(&clicks_on_failures(&visitor)[0]);
+    visitor.wait(1);
+    assert_eq!(each(&visitor.parts["story"], "row", "look"), ["begun"]);
+}

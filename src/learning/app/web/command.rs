@@ -75,10 +75,11 @@ pub enum Command {
     ToStory {
         key: Key,
     },
-    /// Chooses a row there, and with `opens` presses enter on it.
-    StoryRow {
+    /// Clicks a row in the lab's menu of failures.
+    LabRow(ClickedRow),
+    /// Chooses an entry of the history, a failure of a challenge, or a moment of a result.
+    LabEntry {
         index: usize,
-        opens: bool,
     },
     /// Chooses a task of an exam.
     Task {
@@ -158,11 +159,12 @@ pub enum Command {
     Offered {
         name: String,
     },
-    /// Chooses a row of the screen in front, and with `opens` presses enter on it.
+    /// Chooses a row of the view in front, and with `opens` presses enter on it.
     Row {
         index: usize,
         opens: bool,
     },
+    DialogRow(ClickedRow),
     /// Replaces the text by which the screen in front filters its rows.
     Filter {
         text: String,
@@ -181,6 +183,17 @@ pub enum Command {
     },
     Resize(PageSizes),
     Dismiss,
+}
+
+/// A row as the page showed it. Its list may be filtered or reordered while the click is on its
+/// way, and the index alone would then choose another row, such as another failure.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct ClickedRow {
+    pub index: usize,
+    pub label: String,
+    pub detail: String,
+    /// Whether the click also presses enter on the row.
+    pub opens: bool,
 }
 
 /// A text comes with its file, since the editor may have opened another one meanwhile.

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::board::Board;
-use super::command::Button;
+use super::command::{Button, ClickedRow, Command};
 use super::dashboard::{ObjectActions, Outcome};
 use super::markup::Document;
 use super::messages::Messages;
@@ -152,6 +152,19 @@ pub struct Row {
     pub button: Button,
     pub detail: String,
     pub meaning: Meaning,
+}
+
+impl Row {
+    /// A click chooses the row. If it `opens`, the click also presses enter on it.
+    pub fn new(index: usize, label: &str, detail: &str, opens: bool) -> Self {
+        let row = ClickedRow { index, label: label.to_owned(), detail: detail.to_owned(), opens };
+        let button = Button::new(label, Command::DialogRow(row));
+        Self { button, detail: detail.to_owned(), meaning: Meaning::Text }
+    }
+
+    pub fn chosen_if(self, is_chosen: bool) -> Self {
+        Self { button: self.button.main_if(is_chosen), ..self }
+    }
 }
 
 impl From<Document> for Option<Content> {

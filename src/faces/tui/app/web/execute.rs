@@ -17,7 +17,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, learning_path};
 
 use super::views::{self, Side};
-use super::{bars, class};
+use super::{bars, class, clicked_row};
 use crate::app::screen_stack::LESSON_DEPTH;
 use crate::app::ui::Ui;
 use crate::app::{click, dashboard, default_action, pages, shell};
@@ -61,9 +61,11 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Mark { seats, is_marked } => class::mark(ui, seats, is_marked),
         Command::ToFront { key: Key::Back } if views::hide_shared_screen(ui) => {}
         Command::ToFront { key } => to_front(ui, &[key.action()]),
-        Command::Row { index, opens } => {
-            let actions = [Action::Select(index), Action::Enter];
-            to_front(ui, &actions[..1 + usize::from(opens)]);
+        Command::Row { index, opens } => to_front(ui, &row_actions(index, opens)),
+        Command::DialogRow(row) => {
+            if let Some(index) = clicked_row::in_dialog(ui, &row) {
+                to_front(ui, &row_actions(index, row.opens));
+            }
         }
         Command::Filter { text } => ui.stack.send_text(&text, 0),
         // The first has had its effect above, and the others are carried out by the page's own state.
@@ -86,12 +88,16 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Follow { index } => {
             to_screen(ui, ui.stack.story_depth(), &[Action::Select(index), Action::Enter]);
         }
-        Command::ToStory { .. } | Command::StoryRow { .. }
+        Command::ToStory { .. } | Command::LabEntry { .. }
             if ui.stack.story_depth() == LESSON_DEPTH => {}
         Command::ToStory { key } => to_screen(ui, ui.stack.story_depth(), &[key.action()]),
-        Command::StoryRow { index, opens } => {
-            let actions = [Action::Select(index), Action::Enter];
-            to_screen(ui, ui.stack.story_depth(), &actions[..1 + usize::from(opens)]);
+        Command::LabRow(row) => {
+            if let Some(index) = clicked_row::in_lab(ui, &row) {
+                to_screen(ui, ui.stack.story_depth(), &row_actions(index, row.opens));
+            }
+        }
+        Command::LabEntry { index } => {
+            to_screen(ui, ui.stack.story_depth(), &[Action::Select(index)]);
         }
         Command::Paste { text }
             if ui.active.as_ref().is_some_and(|it| it.has_full_screen_program()) =>
@@ -177,6 +183,10 @@ pub(super) fn execute(ui: &mut Ui, command: Command, side: Option<&Side>) {
         Command::Speed { speed } => time(ui, TimeCommand::SetSpeed(speed)),
         Command::ShellTab { number } => shell::execute(ui, ShellCommand::SelectTab(number)),
     }
+}
+
+fn row_actions(index: usize, opens: bool) -> Vec<Action> {
+    if opens { vec![Action::Select(index), Action::Enter] } else { vec![Action::Select(index)] }
 }
 
 fn is_sandbox(ui: &Ui) -> bool {

@@ -6,6 +6,7 @@
 //! | module | its job |
 //! |---|---|
 //! | `execute` | carries out a command |
+//! | `clicked_row` | finds a clicked row in a list that has changed since the click |
 //! | `home` | the cluster that a visitor can break |
 //! | `bars` `time` | the header, the task and the key sheet; the time bar |
 //! | `class` | the bar of a class, and the commands of the teacher's page |
@@ -15,6 +16,7 @@
 
 mod bars;
 mod class;
+mod clicked_row;
 pub(super) mod editor;
 mod execute;
 mod home;

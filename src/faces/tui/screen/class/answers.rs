@@ -7,7 +7,6 @@ use podlab_app::action::{Action, ClassCommand};
 use podlab_app::class::room_answers::{Fate, RoomAnswers};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
-use podlab_app::web::command::{Button, Command};
 use podlab_app::web::content::{Content, Dialog, Remark, Row};
 use podlab_classroom::protocol::SeatId;
 
@@ -120,9 +119,7 @@ impl Screen for AnswerList {
 
     fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
         let rows = self.entries(context).into_iter().enumerate().map(|(index, (_, remark))| {
-            let button = Button::new(remark.text, Command::Row { index, opens: true });
-            let button = button.main_if(index == self.cursor);
-            Row { button, detail: String::new(), meaning: Meaning::Text }
+            Row::new(index, &remark.text, "", true).chosen_if(index == self.cursor)
         });
         Dialog { title: self.title(context), rows: rows.collect(), ..Dialog::default() }.into()
     }
