@@ -59,9 +59,7 @@ function run(command, ...args) {
 function compileModule(targetFolder, { debug: isDebug }) {
   if (!fs.existsSync(run("rustc", "--print", "target-libdir", "--target", TARGET))) {
     fail(`Rust's standard library for WebAssembly is missing. Install it:
-  rustup target add ${TARGET}
-or, without rustup, put this toolchain first in PATH:
-  micromamba create -p FOLDER -c conda-forge rust=1.96 rust-std-${TARGET}=1.96`);
+  rustup target add ${TARGET}`);
   }
 
   const profile = isDebug ? "web-debug" : "web";
