@@ -1,5 +1,4 @@
 //! Integration tests: one binary, with a module per topic.
-#![expect(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 /// The same allocator as the binary.
 #[global_allocator]

@@ -361,7 +361,7 @@ impl AttemptStore for AttemptFolder {
                 let (ending, watch) =
                     self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
                 let ending = ending.unwrap_or(Ending::Closed);
-                let continued = Some(held).filter(|_| !matches!(ending, Ending::Crashed(_)));
+                let continued = (!matches!(ending, Ending::Crashed(_))).then_some(held);
                 Replayed { ending, continued, watch }
             }
             // Another app holds the file, or has written to it since it was read.

@@ -45,7 +45,6 @@ pub async fn accept(listener: &TcpListener) -> (TcpStream, SocketAddr) {
 }
 
 /// Speaks HTTP/1.1 or HTTP/2 on `stream` until it closes.
-#[must_use]
 pub fn serve_connection(
     builder: auto::Builder<TokioExecutor>,
     stream: Box<dyn Stream>,

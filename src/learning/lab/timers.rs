@@ -52,16 +52,16 @@ pub fn of_pod(cluster: &Cluster, key: &ObjectKey) -> Option<Timer> {
     if let Some(deadline) = &pod.metadata.common().deletion_timestamp {
         // A kubelet that is unreachable never learns of the deletion.
         let timer = sigkill(cluster, pod, sim_time(deadline.0));
-        return Some(timer).filter(|_| has_kubelet(cluster, pod.node_name()));
+        return has_kubelet(cluster, pod.node_name()).then_some(timer);
     }
 
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", pod.node_name()));
     if let Some(toleration) = node.and_then(|node| toleration_of(node.get::<Node>()?, pod)) {
         let timer = Timer { kind: TimerKind::Eviction, ends_at: toleration.until, is_exact: false };
-        return Some(timer).filter(|_| has_controllers(cluster));
+        return has_controllers(cluster).then_some(timer);
     }
     let timer = Timer { kind: TimerKind::Restart, ends_at: end_of_back_off(pod)?, is_exact: false };
-    Some(timer).filter(|_| has_kubelet(cluster, pod.node_name()))
+    has_kubelet(cluster, pod.node_name()).then_some(timer)
 }
 
 #[must_use]

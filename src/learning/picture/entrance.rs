@@ -180,7 +180,7 @@ fn of_route(object: &Object) -> Entrance {
                 host: host.clone(),
                 path: path.to_owned(),
                 service: Id::new(Kind::Service, namespace, &backend.to.name),
-                share: Some(share).filter(|_| rule.backend_refs.len() > 1),
+                share: (rule.backend_refs.len() > 1).then_some(share),
                 traffic: Traffic::default(),
             }));
         }

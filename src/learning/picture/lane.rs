@@ -292,7 +292,7 @@ fn lane(source: &Source<'_>, name: &Arc<str>, seats: &[&Seat<'_>]) -> Lane {
         nodes.count(if seat.is_silent { Mark::Broken } else { Mark::Ready });
     }
     let worst = seats.iter().find(|seat| seat.is_silent).unwrap_or(&seats[0]);
-    let only = Some(worst).filter(|_| seats.len() == 1);
+    let only = (seats.len() == 1).then_some(worst);
 
     // The nodes of a large cluster are alike, and reading quantities is slow.
     let status = seats.iter().find_map(|seat| seat.node?.status.as_ref());

@@ -103,7 +103,7 @@ impl<'a> Source<'a> {
 fn range_of(all: &[Object], namespace: &str) -> Range<usize> {
     // Lists are in the order of etcd's keys, in which `a-b/` comes before `a/`.
     let order = |object: &Object| {
-        object.namespace().bytes().chain([b'/']).cmp(namespace.bytes().chain([b'/']))
+        object.namespace().bytes().chain(*b"/").cmp(namespace.bytes().chain(*b"/"))
     };
     let start = all.partition_point(|object| order(object).is_lt());
     start..start + all[start..].partition_point(|object| object.namespace() == namespace)

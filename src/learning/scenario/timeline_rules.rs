@@ -104,15 +104,14 @@ fn duration_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
         )
     } else if duration > LENGTH_MAX {
         (format!("an experiment lasts at most {LENGTH_MAX}"), "divide it among several files")
-    } else if let Some(last) = last.filter(|last| duration < *last + AFTERMATH_MIN) {
+    } else {
+        let last = last.filter(|last| duration < *last + AFTERMATH_MIN)?;
         (
             format!(
                 "the timeline acts until {last}, and has to be watched for {AFTERMATH_MIN} more"
             ),
             "`duration` counts from the start, like `at`",
         )
-    } else {
-        return None;
     };
     Some(Flaw { pointer: "/spec/duration".to_owned(), message, hint: Some(hint.to_owned()) })
 }

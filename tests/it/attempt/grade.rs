@@ -38,7 +38,7 @@ fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
         ("claims.jsonl", idle.replace("\"step\":1", "\"step\":2,\"finished\":true")),
         ("easier.jsonl", played(&LESSON.replace("expr: exists", "expr: true || exists"), &[])),
         ("edited.jsonl", idle.replace("expr: exists", "expr: true || exists")),
-        ("newer.jsonl", format!("{start}\"history\":{}\n", &last[1..].replace('0', "1"))),
+        ("newer.jsonl", format!("{start}\"history\":{}\n", last[1..].replace('0', "1"))),
         ("notes.jsonl", "{}\n".to_owned()),
         ("older.jsonl", SAMPLE.to_owned()),
     ];

@@ -77,7 +77,9 @@ impl<V> Leaf<V> {
 
         let strides = self
             .entries
-            .chunks_exact(STRIDE)
+            .as_chunks::<STRIDE>()
+            .0
+            .iter()
             .filter(|stride| stride[STRIDE - 1].0 < wanted)
             .count();
         let stride = self.entries[strides * STRIDE..].iter().take(STRIDE);

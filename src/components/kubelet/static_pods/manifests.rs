@@ -253,7 +253,7 @@ impl Kubelet {
             }
             return;
         };
-        let mirror = Some(Arc::clone(pod)).filter(|_| !is_gone);
+        let mirror = (!is_gone).then_some(Arc::clone(pod));
         self.with_worker(number, host, ctx, |worker, scope| {
             static_pods::on_mirror(worker, mirror, scope)
         });

@@ -208,7 +208,7 @@ impl<'a> Folding<'a> {
 
         // The calm ones grow together or not at all, so that none of them looks special.
         let (urgent, calm) = members.split_at(members.partition_point(|it| it.rank < Rank::Calm));
-        let calm = Some(calm).filter(|_| !self.stays_small(Rank::Calm));
+        let calm = (!self.stays_small(Rank::Calm)).then_some(calm);
         for together in urgent.chunks(1).chain(calm) {
             let is_largest = self.enlarge(pen, together, self.largest_form(), room);
             if !is_largest && !self.has_subject {

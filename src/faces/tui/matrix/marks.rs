@@ -237,7 +237,7 @@ pub(super) fn draw_shared(pen: &mut Pen<'_>, group: &Group) {
 fn draw_service(pen: &mut Pen<'_>, service: &Service, group: &Group) {
     let look = pen.look;
     let y = pen.y;
-    let id = Some(&service.id).filter(|_| service.gap != Some(Gap::Missing));
+    let id = (service.gap != Some(Gap::Missing)).then_some(&service.id);
     let is_told = has_clients(pen, group) && !service.clients.is_empty();
     let figure = if is_told { Phrase::default() } else { rate(look, service.traffic) };
     draw_label(pen, short_title(pen.look, &service.id, Ink::Link), figure, id);
@@ -344,7 +344,7 @@ pub(super) fn draw_claims(pen: &mut Pen<'_>, claims: &[Claim]) {
     };
     let ink = if worst.mark.is_well() { Ink::Muted } else { Ink::of(worst.mark) };
     let status = ink.say(look.claim_status(worst));
-    let id = Some(&worst.id).filter(|_| worst.mark != Mark::Missing);
+    let id = (worst.mark != Mark::Missing).then_some(&worst.id);
     draw_label(pen, label, status.or(look.mark(worst.mark)), id);
 
     for lane in 0..pen.picture.lanes.len() {

@@ -132,7 +132,7 @@ pub(super) fn draw_clients(pen: &mut Pen<'_>, clients: &[Client], callee: Callee
                 beside = Some(traffic);
                 pen.line(head, None);
             } else {
-                let cross = Some(look.mark(Mark::Broken)).filter(|_| client.traffic.lost > 0);
+                let cross = (client.traffic.lost > 0).then_some(look.mark(Mark::Broken));
                 pen.line(head.and(traffic.whole(room).or(cross).unwrap_or_default()), None);
             }
         }
@@ -251,7 +251,7 @@ fn draw_routes(pen: &mut Pen<'_>, routes: &[&Route]) {
     for (label, traffic) in paths(routes) {
         let label = Ink::Plain.say(label);
         let room = pen.label(pen.y).width.saturating_sub(label.width() + 1);
-        let fate = Some(look.traffic(traffic, traffic.total())).filter(|_| traffic.total() > 0);
+        let fate = (traffic.total() > 0).then_some(look.traffic(traffic, traffic.total()));
         pen.line(label.and(fate.and_then(|fate| fate.whole(room)).unwrap_or_default()), None);
     }
 }

@@ -132,9 +132,9 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     // A long name gets a line of its own, rather than lose its kind.
     let is_long = look.brief_kind(id.kind).len() + 1 + id.name.len() > usize::from(width);
     // Where room is short, a Pod without a controller has its labels behind its name.
-    let mut brief_labels = Some(words::labels(&workload.labels, Ink::Plain)).filter(|_| {
-        !density.has_details() && !workload.labels.is_empty() && labels_decide(pen, group)
-    });
+    let mut brief_labels =
+        (!density.has_details() && !workload.labels.is_empty() && labels_decide(pen, group))
+            .then_some(words::labels(&workload.labels, Ink::Plain));
     let title = look.title(id, Ink::Muted);
     let labelled = brief_labels.clone().filter(|_| workload.progress == Progress::Single);
     let labelled =
@@ -175,7 +175,7 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     }
     if let Some(autoscaler) = workload.autoscaler.as_ref().filter(|_| density <= Density::Brief) {
         for (index, line) in autoscaler_lines(look, autoscaler).into_iter().enumerate() {
-            pen.line(line, Some(&autoscaler.id).filter(|_| index == 0));
+            pen.line(line, (index == 0).then_some(&autoscaler.id));
         }
     }
 
@@ -187,7 +187,7 @@ fn draw_labels(pen: &mut Pen<'_>, workload: &Workload, group: &Group) {
     let is_shown = |it: &&Attachment| it.is_missing() || it.budget.is_some() || has_uses;
     for attachment in workload.attachments.iter().filter(is_shown).take(ATTACHMENTS_MAX) {
         let line = attachment_line(look, attachment);
-        pen.line(line, Some(&attachment.id).filter(|_| !attachment.is_missing()));
+        pen.line(line, (!attachment.is_missing()).then_some(&attachment.id));
         if let Some(budget) = attachment.budget {
             pen.line(look.budget(budget), None);
         }

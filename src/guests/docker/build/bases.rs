@@ -102,7 +102,7 @@ impl Build {
     ) -> StepResult<Option<Fetch>> {
         let image = look_up(call, name)?;
         let is_local = local(call, name).is_some();
-        let digest = Some(image.digest.clone()).filter(|_| !is_local);
+        let digest = (!is_local).then_some(image.digest.clone());
         let reference = Reference { digest, ..parse(name)? };
         self.progress.begin(call, &format!("{label}FROM {reference}"));
 
@@ -124,7 +124,7 @@ impl Build {
         }
 
         let reference = parse(name)?;
-        let stream = Some(LogStream::Stderr).filter(|_| !self.progress.is_quiet);
+        let stream = (!self.progress.is_quiet).then_some(LogStream::Stderr);
         let pull = Pull::begin(call, name, &reference, stream).map_err(|refusal| {
             let text =
                 format!("creating build container: {}", refusal.of_pull(Tool::Podman, &reference));

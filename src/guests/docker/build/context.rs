@@ -133,7 +133,7 @@ fn without_ignored(folder: &Directory, above: &mut Vec<String>, rules: &[Rule]) 
             Node::Directory(inner) => Some(without_ignored(inner, above, rules))
                 .filter(|inner| !is_ignored || !inner.is_empty())
                 .map(Node::Directory),
-            _ => Some(node.clone()).filter(|_| !is_ignored),
+            _ => (!is_ignored).then_some(node.clone()),
         };
         if let Some(node) = node {
             kept.put(&[name], node).expect("a plain name is below no file");
@@ -145,7 +145,7 @@ fn without_ignored(folder: &Directory, above: &mut Vec<String>, rules: &[Rule]) 
 
 impl Rule {
     fn parse(line: &str) -> Option<Self> {
-        let text = Some(line.trim()).filter(|_| !line.starts_with('#'))?;
+        let text = (!line.starts_with('#')).then_some(line.trim())?;
         let excepted = text.strip_prefix('!');
         let parts = path::parts("/", excepted.unwrap_or(text).trim());
         (!parts.is_empty()).then_some(Self { parts, is_exception: excepted.is_some() })

@@ -146,7 +146,7 @@ pub(super) fn logs(call: &mut Call<'_>) -> Turn {
         call.write(lines[0].stream, text.as_bytes());
     }
 
-    let run = Some(container.run()).filter(|_| line.flags.follow);
+    let run = line.flags.follow.then_some(container.run());
     // A container that has ended has no more to say.
     match run.map(|run| call.machine.attach(call.now, run, false, CauseId::NONE)) {
         Some(Ok(exec)) => Ok(Attached { exec, main: None }.wait()),

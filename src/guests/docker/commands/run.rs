@@ -58,7 +58,7 @@ pub(super) fn run(call: &mut Call<'_>) -> Turn {
         return Err(run_error(tool, TOOL_FAILED, &docker, &format!("{typed}: image not known")));
     }
 
-    let stream = Some(LogStream::Stderr).filter(|_| !line.flags.quiet);
+    let stream = (!line.flags.quiet).then_some(LogStream::Stderr);
     if tool == Tool::Docker && policy == "missing" && stream.is_some() {
         call.eprintln(&format!("Unable to find image '{shown}' locally"));
     }

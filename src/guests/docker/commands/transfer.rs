@@ -31,7 +31,7 @@ fn say(call: &mut Call<'_>, stream: Option<LogStream>, line: &str) {
 
 /// Where the progress of `pull` and `push` goes.
 fn own_stream(call: &Call<'_>) -> Option<LogStream> {
-    Some(call.tool.pick(LogStream::Stdout, LogStream::Stderr)).filter(|_| !call.line.flags.quiet)
+    (!call.line.flags.quiet).then_some(call.tool.pick(LogStream::Stdout, LogStream::Stderr))
 }
 
 impl Pull {

@@ -165,9 +165,8 @@ fn watch(
                 if let Some(event) =
                     events.iter().rfind(|event| event.kind != WatchEventKind::Bookmark)
                 {
-                    seen.state = goal.state(
-                        Some(&event.object).filter(|_| event.kind != WatchEventKind::Deleted),
-                    );
+                    seen.state = goal
+                        .state((event.kind != WatchEventKind::Deleted).then_some(&event.object));
                 }
             }
             Arrival::Outcome(Ok(_)) => {}

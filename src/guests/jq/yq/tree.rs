@@ -173,7 +173,8 @@ impl Node {
     }
 
     pub(super) fn members(&self) -> Vec<Member> {
-        self.content.chunks_exact(2).map(|pair| Member { key: pair[0], value: pair[1] }).collect()
+        let (pairs, _) = self.content.as_chunks();
+        pairs.iter().map(|&[key, value]| Member { key, value }).collect()
     }
 
     fn bytes(&self) -> u64 {
@@ -356,7 +357,7 @@ impl Tree {
     /// The member with exactly this key.
     pub(super) fn member(&mut self, mapping: Id, key: &str) -> Outcome<Option<Member>> {
         let content = &self[mapping].content;
-        let found = content.chunks_exact(2).find(|pair| *self[pair[0]].value == *key);
+        let found = content.as_chunks::<2>().0.iter().find(|pair| *self[pair[0]].value == *key);
         let found = found.map(|pair| Member { key: pair[0], value: pair[1] });
         self.steps.take(1 + content.len() as u64 / 32)?;
         Ok(found)

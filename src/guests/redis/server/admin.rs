@@ -181,7 +181,7 @@ pub(super) fn config(
         "set" => {
             // Several settings are changed all together or not at all.
             let before = redis.settings.clone();
-            for pair in args[2..].chunks_exact(2) {
+            for pair in args[2..].as_chunks::<2>().0 {
                 if let Err(error) =
                     config_set(redis, &lower(&pair[0]), &to_string_lossy(&pair[1]), ctx)
                 {

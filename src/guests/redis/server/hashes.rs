@@ -17,16 +17,15 @@ fn put(hash: &mut Hash, name: &Text, value: &Text) -> bool {
 
 /// `HSET`, `HMSET`.
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
-    let pairs = call.args_from(2).chunks_exact(2);
-    if !pairs.remainder().is_empty() {
+    let (pairs, []) = call.args_from(2).as_chunks::<2>() else {
         return Err(RedisError::wrong_arity(call.name));
-    }
+    };
 
     // `HMSET` replies `OK`, and `HSET` with the number of new fields.
     let is_old_form = call.name == "hmset";
     call.db.modify(call.key(), |hash: &mut Hash| {
         let count = pairs.len();
-        let new = pairs.filter(|pair| put(hash, &pair[0], &pair[1])).count();
+        let new = pairs.iter().filter(|[field, value]| put(hash, field, value)).count();
         (count, if is_old_form { Reply::Status("OK") } else { Reply::count(new) })
     })
 }

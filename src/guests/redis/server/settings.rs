@@ -98,7 +98,7 @@ impl Settings {
     pub(super) fn save_points(&self) -> Vec<(u64, u64)> {
         let numbers: Vec<u64> =
             self.text("save").split(' ').filter_map(|number| number.parse().ok()).collect();
-        numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
+        numbers.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1])).collect()
     }
 
     /// Fails with Redis's message if the value is invalid. Unknown names are ignored.

@@ -120,15 +120,16 @@ impl ZaddOptions {
 
 pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
     let (options, from) = ZaddOptions::parse(call)?;
-    let pairs = call.args_from(from).chunks_exact(2);
-    if pairs.len() == 0 || !pairs.remainder().is_empty() {
+    let (pairs, rest) = call.args_from(from).as_chunks::<2>();
+    if pairs.is_empty() || !rest.is_empty() {
         return Err(SYNTAX.into());
     }
     if options.increments && pairs.len() > 1 {
         return Err("ERR INCR option supports a single increment-element pair".into());
     }
 
-    let scores = pairs.map(|pair| parse_float(&pair[0]).map(|score| (score, &pair[1])));
+    let scores =
+        pairs.iter().map(|[score, member]| parse_float(score).map(|score| (score, member)));
     let scores: Vec<(f64, &Text)> =
         scores.collect::<Option<_>>().ok_or(RedisError::from("ERR value is not a valid float"))?;
 

@@ -133,17 +133,16 @@ pub(super) fn getex(call: &mut Call<'_>) -> CommandResult {
 
 /// `MSET` and `MSETNX`.
 pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
-    let pairs = call.args_from(1).chunks_exact(2);
-    if !pairs.remainder().is_empty() {
+    let (pairs, []) = call.args_from(1).as_chunks::<2>() else {
         return Err(RedisError::wrong_arity(call.name));
-    }
+    };
 
     let is_nx = call.name == "msetnx";
-    if is_nx && pairs.clone().any(|pair| call.db.get(&pair[0]).is_some()) {
+    if is_nx && pairs.iter().any(|[key, _]| call.db.get(key).is_some()) {
         return Ok(Reply::Integer(0));
     }
-    for pair in pairs {
-        call.db.put(&pair[0], Value::Text(Arc::clone(&pair[1])), None);
+    for [key, value] in pairs {
+        call.db.put(key, Value::Text(Arc::clone(value)), None);
     }
     Ok(if is_nx { Reply::Integer(1) } else { Reply::Status("OK") })
 }

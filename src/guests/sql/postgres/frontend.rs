@@ -200,5 +200,5 @@ impl Messages {
 }
 
 fn startup_parameter(words: &[&str], name: &str) -> Option<String> {
-    words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
+    words.as_chunks::<2>().0.iter().find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
 }

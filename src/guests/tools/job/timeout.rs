@@ -83,8 +83,8 @@ impl Timeout {
             Ok(child) => {
                 self.child = Some(child);
                 // A duration of 0 disables the limit.
-                self.deadline = Some(kernel.now + self.options.after)
-                    .filter(|_| self.options.after > SimDuration::ZERO);
+                self.deadline = (self.options.after > SimDuration::ZERO)
+                    .then_some(kernel.now + self.options.after);
                 Step::Wait(WaitReason::Child, self.deadline)
             }
             Err(error) => {

@@ -126,8 +126,9 @@ impl Offer {
             return None;
         }
         match next(scene) {
-            Next::Wait => Some(Self::Testing)
-                .filter(|_| lab.comparison().is_none_or(|it| !it.may_be_needless())),
+            Next::Wait => {
+                lab.comparison().is_none_or(|it| !it.may_be_needless()).then_some(Self::Testing)
+            }
             Next::Apply(index) => {
                 let plan = lab.plan()?;
                 Some(Self::Fix(

@@ -259,7 +259,6 @@ impl<'a> Scene<'a> {
     }
 
     /// The user's steps up to the viewed instant.
-    #[must_use]
     pub fn steps(&self) -> impl DoubleEndedIterator<Item = &'a Step> + use<'a> {
         let now = self.now();
         self.active

@@ -66,7 +66,7 @@ impl BoardView {
     /// Unfolds a row, or folds it again.
     #[must_use]
     pub fn toggle(&self, row: usize) -> BoardCommand {
-        BoardCommand::Unfold(Some(row).filter(|_| self.chosen != Some(row)))
+        BoardCommand::Unfold((self.chosen != Some(row)).then_some(row))
     }
 
     /// Goes to the next row or the one before. Beyond the ends, all are folded.

@@ -57,7 +57,7 @@ impl PrintedHistory {
 
         // Scripts read what lessons and the other sandboxes print, so there it takes a failure by its name.
         let has_history = is_lab || lab.plan().is_some() || lab.programme().is_some();
-        let Some(scene) = Some(context).filter(|_| has_history).and_then(Scene::of) else {
+        let Some(scene) = has_history.then_some(context).and_then(Scene::of) else {
             return Vec::new();
         };
 

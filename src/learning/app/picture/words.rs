@@ -91,7 +91,7 @@ impl Look<'_> {
         let short = labelled("picture-req", &amount);
         let limit = labelled("picture-limit", &memory(pod.memory_limit));
 
-        let both = Some(short.clone().and(limit)).filter(|_| is_memory && pod.memory_limit > 0);
+        let both = (is_memory && pod.memory_limit > 0).then_some(short.clone().and(limit));
         let wordings = [labelled("picture-request", &amount), short, Ink::Strong.say(amount)];
         both.into_iter().chain(wordings).reduce(Phrase::or)
     }

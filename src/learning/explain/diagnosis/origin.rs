@@ -220,7 +220,7 @@ impl Search<'_> {
         let metadata = &written["metadata"];
         let is_same = metadata["name"] == self.object.name()
             && metadata["namespace"].as_str().is_none_or(|it| it == self.object.namespace());
-        let pointer = Some(self.pointer_in(written)).filter(|_| is_same)?;
+        let pointer = is_same.then_some(self.pointer_in(written))?;
         let pointer = if self.field.is_secret() && written["data"].is_null() {
             pointer.replacen("/data", "/stringData", 1)
         } else {

@@ -227,7 +227,7 @@ fn split(snippet: &Snippet, cluster: &Cluster) -> Vec<(usize, Piece)> {
             let length = yaml_length(rest);
             let piece = manifest(&rest[..length], named.take());
             let is_output = may_be_output && matches!(piece, Piece::ByHand(_));
-            (Some(piece).filter(|_| !is_output), length)
+            ((!is_output).then_some(piece), length)
         } else {
             (None, line.len())
         };

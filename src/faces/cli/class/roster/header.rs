@@ -5,7 +5,7 @@ use anyhow::{Result, bail, ensure};
 use super::sheet::{Row, Sheet};
 
 /// If several fit equally, as with a single column, the first is taken: it splits no names.
-const DELIMITERS: [u8; 3] = [b'\t', b';', b','];
+const DELIMITERS: [u8; 3] = *b"\t;,";
 /// A title and notes may stand above the header.
 const HEADER_ROW_MAX: usize = 20;
 

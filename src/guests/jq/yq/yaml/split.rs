@@ -65,6 +65,7 @@ impl Splitter {
     /// Returns the last document, and starts again.
     pub(in crate::yq) fn finish(&mut self) -> Option<Document> {
         let has_any = self.held_bytes() > 0;
-        Some(std::mem::take(self).current).filter(|_| has_any)
+        let document = std::mem::take(self).current;
+        has_any.then_some(document)
     }
 }

@@ -237,7 +237,7 @@ fn of_node(scene: &Scene<'_>, group: &Group, lane: &Lane) -> Words {
         }
         _ => return words(Severity::Progress, "status-node-not-ready", None),
     };
-    words(Severity::Failure, id, Some(what_follows(scene, lane)).filter(|_| !scene.is_secret()))
+    words(Severity::Failure, id, (!scene.is_secret()).then_some(what_follows(scene, lane)))
 }
 
 /// What Kubernetes knows about a node that sends no heartbeat, and what it does next.

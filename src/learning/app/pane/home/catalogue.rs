@@ -141,7 +141,7 @@ impl Chapter {
         }
         let (number, about) = match group.heading {
             Heading::Chapter(number, chapter) => (
-                Some(number).filter(|_| !context.course().is_own()),
+                (!context.course().is_own()).then_some(number),
                 chapter.about.get(context.language()),
             ),
             _ => (None, ""),

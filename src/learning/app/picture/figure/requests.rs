@@ -132,7 +132,7 @@ fn add_service(sketch: &mut Sketch<'_>, band: &Band, service: &Service) {
     let routes = band.entrances.iter().flat_map(|entrance| &entrance.routes);
     let routes = Vec::from_iter(routes.filter(|route| route.service == service.id));
     for (label, traffic) in requests::paths(&routes) {
-        let fate = Some(look.traffic(traffic, traffic.total())).filter(|_| traffic.total() > 0);
+        let fate = (traffic.total() > 0).then_some(look.traffic(traffic, traffic.total()));
         card.lines.push(Line { end: fate.unwrap_or_default(), ..Line::of(Ink::Plain.say(label)) });
     }
     if overview::shows_labels(sketch.picture, std::slice::from_ref(service)) {

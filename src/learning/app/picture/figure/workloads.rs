@@ -270,7 +270,7 @@ fn ports(pod: &PodCard, services: &[Service]) -> Vec<Port> {
     let wrong = links.find(|link| link.state.is_wrong_port()).and_then(|link| link.port);
     let wrong = wrong.map(|port| Port { text: format!(":{port}"), ink: Ink::Bad });
     let open = Port { text: words::ports(&pod.listens), ink: Ink::Good };
-    wrong.into_iter().chain(Some(open).filter(|_| !pod.listens.is_empty())).collect()
+    wrong.into_iter().chain((!pod.listens.is_empty()).then_some(open)).collect()
 }
 
 /// The Pods that the API server has refused to create.

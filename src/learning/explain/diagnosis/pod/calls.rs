@@ -151,8 +151,8 @@ pub(super) fn refused_by_api(member: Member<'_>) -> Option<Verdict> {
     };
     let by_http = pod.contacts.iter().find_map(|it| {
         let is_refused = matches!(it.result(cluster.now()), CallResult::Status(401..=404));
-        Some((it.api_request.as_deref()?, it.at))
-            .filter(|_| is_refused && is_within(cluster, it.at, LATELY))
+        (is_refused && is_within(cluster, it.at, LATELY))
+            .then_some((it.api_request.as_deref()?, it.at))
     });
     let (request, at) = by_command.or(by_http)?;
 

@@ -238,14 +238,14 @@ impl Player {
             } else if screen.is_full_screen() && !is_watch {
                 let is_pager =
                     ["less", "more", "man ", "top"].iter().any(|it| command.contains(it));
-                return Some(Ending::Editor).filter(|_| !is_pager);
+                return (!is_pager).then_some(Ending::Editor);
             } else if is_quiet && question.trim_end_matches([':', ' ']).ends_with("[y/n]") {
                 self.press("y\r");
             } else if is_quiet && asks_for_enter(screen) {
                 self.press("\r");
             }
         }
-        Some(Ending::TooLong).filter(|_| !is_watch)
+        (!is_watch).then_some(Ending::TooLong)
     }
 }
 
