@@ -121,7 +121,7 @@ fn diff_in_linear_space<'a>(
     new: &'a [String],
     edits: &mut Vec<(Edit, &'a str)>,
 ) {
-    for operation in similar::capture_diff_slices(Algorithm::Myers, old, new) {
+    for operation in similar::capture_diff_slices(Algorithm::RawMyers, old, new) {
         let (tag, old_lines, new_lines) = operation.as_tag_tuple();
         let old_lines = old[old_lines].iter().map(String::as_str);
         if tag == DiffTag::Equal {

@@ -1,8 +1,6 @@
 //! Builds a JSON value and its source spans from YAML parser events.
 
-use granit_parser::{
-    Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle,
-};
+use granit_parser::{Event, Marker, Parser, ScanError, Span as Marked, StrInput, StructureStyle};
 use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
@@ -109,8 +107,8 @@ impl<'t, 'r> Builder<'t, 'r> {
     fn root(&mut self) -> Result<Option<Node>, ReadError> {
         loop {
             match self.next()? {
-                (Event::StreamStart | Event::DocumentStart(..), _) => {}
-                (Event::StreamEnd, _) => return Ok(None),
+                (Event::StreamStart { .. } | Event::DocumentStart { .. }, _) => {}
+                (Event::StreamEnd { .. }, _) => return Ok(None),
                 (event, marked) => return self.node(event, marked).map(Some),
             }
         }
@@ -120,7 +118,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         match self.parser.next() {
             Some(Ok(next)) => Ok(next),
             Some(Err(error)) => Err(self.scan_error(&error)),
-            None => Ok((Event::StreamEnd, Marked::default())),
+            None => Ok((Event::stream_end(), Marked::default())),
         }
     }
 
@@ -146,14 +144,14 @@ impl<'t, 'r> Builder<'t, 'r> {
         self.reader.budget.spend(Size::of_one_value(0), span.start)?;
 
         let (node, anchor) = match event {
-            Event::Alias(id) => return self.alias(id, span),
-            Event::UnresolvedAlias(name) => {
+            Event::Alias { anchor_id, .. } => return self.alias(anchor_id, span),
+            Event::UnresolvedAlias { name, .. } => {
                 return Err(ReadError::yaml(
                     span.start,
                     format!("yaml: unknown anchor '{name}' referenced"),
                 ));
             }
-            Event::Scalar(text, style, anchor, tag) => {
+            Event::Scalar { value: text, style, anchor_id: anchor, tag, .. } => {
                 let scalar = resolve::scalar(&text, style, tag.as_deref());
                 let resolve::Scalar { mut value, loss } =
                     scalar.map_err(|message| ReadError::yaml(span.start, message))?;
@@ -168,11 +166,11 @@ impl<'t, 'r> Builder<'t, 'r> {
                         kyaml::scalar(self.reader, &self.path, &text, style, &source, is_in_flow);
                 }
 
-                let is_merge = style == ScalarStyle::Plain && text == "<<";
+                let is_merge = style.is_plain() && text == "<<";
                 let size = Size::of_one_value(text.len());
                 (Node { value, spans: Spans::new(span, Children::None), size, is_merge }, anchor)
             }
-            Event::SequenceStart(style, anchor, tag) => {
+            Event::SequenceStart { style, anchor_id: anchor, tag, .. } => {
                 self.record_loss(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowSequence
@@ -181,7 +179,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 });
                 (self.sequence(span)?, anchor)
             }
-            Event::MappingStart(style, anchor, tag) => {
+            Event::MappingStart { style, anchor_id: anchor, tag, .. } => {
                 self.record_loss(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowMapping
@@ -253,7 +251,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let mut size = Size::of_one_value(0);
         loop {
             let (event, marked) = self.next()?;
-            if matches!(event, Event::SequenceEnd) {
+            if matches!(event, Event::SequenceEnd { .. }) {
                 self.open.pop();
                 let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
                 let spans = Spans::new(span, Children::Sequence(spans));
@@ -281,7 +279,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let mut written = SortedMap::new();
         loop {
             let (event, marked) = self.next()?;
-            if matches!(event, Event::MappingEnd) {
+            if matches!(event, Event::MappingEnd { .. }) {
                 self.open.pop();
                 let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
                 let spans = Spans::new(span, Children::Mapping(spans));

@@ -33,7 +33,7 @@ fn key(field: &str, value: &Value) -> String {
 /// The value of a text without quotes. `yes` and `no` are strings.
 #[must_use]
 pub fn plain(text: &str) -> Value {
-    match resolve::scalar(text, ScalarStyle::Plain, None).map(|scalar| scalar.value) {
+    match resolve::scalar(text, ScalarStyle::plain(), None).map(|scalar| scalar.value) {
         Ok(Value::Bool(flag)) if !text.eq_ignore_ascii_case(&flag.to_string()) => text.into(),
         Ok(value) => value,
         Err(_) => text.into(),
@@ -50,9 +50,9 @@ pub(super) fn scalar(
     source: &str,
     is_in_flow: bool,
 ) -> Value {
-    let value = if style == ScalarStyle::Plain { plain(text) } else { text.into() };
+    let value = if style.is_plain() { plain(text) } else { text.into() };
     let spelling = match &value {
-        _ if style != ScalarStyle::Plain => Some(Spelling::Quoted),
+        _ if !style.is_plain() => Some(Spelling::Quoted),
         Value::Null if source != "~" && !source.eq_ignore_ascii_case("null") => {
             Some(Spelling::Blank)
         }
@@ -68,7 +68,7 @@ pub(super) fn scalar(
     // An object's own annotations are only ever treated as texts.
     let is_annotation = matches!(path, [_, parent, _] if parent == "annotations");
     // kustomize writes the YAML out and reads it again, and in between a colon may need quotes.
-    let stays_plain = style == ScalarStyle::Plain && !(is_in_flow && text.contains(':'));
+    let stays_plain = style.is_plain() && !(is_in_flow && text.contains(':'));
     let may_be_time = stays_plain && !is_annotation;
     may_be_time.then(|| timestamp(text)).flatten().map_or(value, Value::String)
 }

@@ -11,11 +11,11 @@ pub fn read(text: &str) -> Result<Value, String> {
     let mut reader = Reader { parser: Parser::new_from_str(text) };
     loop {
         match reader.next()? {
-            Event::DocumentStart(..) => {
+            Event::DocumentStart { .. } => {
                 let event = reader.next()?;
                 return reader.value(event);
             }
-            Event::StreamEnd => return Ok(Value::Null),
+            Event::StreamEnd { .. } => return Ok(Value::Null),
             _ => {}
         }
     }
@@ -33,7 +33,7 @@ impl<'a> Reader<'a> {
                 Some(Err(error)) => {
                     return Err(format!("line {}: {}", error.marker().line(), error.info()));
                 }
-                Some(Ok((Event::Comment(..), _))) => {}
+                Some(Ok((Event::Comment { .. }, _))) => {}
                 Some(Ok((event, _))) => return Ok(event),
             }
         }
@@ -41,28 +41,28 @@ impl<'a> Reader<'a> {
 
     fn value(&mut self, event: Event<'a>) -> Result<Value, String> {
         match event {
-            Event::Scalar(.., Some(tag))
-            | Event::SequenceStart(.., Some(tag))
-            | Event::MappingStart(.., Some(tag)) => {
+            Event::Scalar { tag: Some(tag), .. }
+            | Event::SequenceStart { tag: Some(tag), .. }
+            | Event::MappingStart { tag: Some(tag), .. } => {
                 Err(format!("catalogue files have no tags such as `{}`", tag.original()))
             }
-            Event::Scalar(text, style, ..) => Ok(scalar(&text, style)),
-            Event::SequenceStart(..) => {
+            Event::Scalar { value: text, style, .. } => Ok(scalar(&text, style)),
+            Event::SequenceStart { .. } => {
                 let mut list = Vec::new();
                 loop {
                     match self.next()? {
-                        Event::SequenceEnd => return Ok(Value::Array(list)),
+                        Event::SequenceEnd { .. } => return Ok(Value::Array(list)),
                         event => list.push(self.value(event)?),
                     }
                 }
             }
-            Event::MappingStart(..) => {
+            Event::MappingStart { .. } => {
                 let mut map = Map::new();
                 loop {
                     // A key is always text, even if it looks like a number, as a port does.
                     let key = match self.next()? {
-                        Event::MappingEnd => return Ok(Value::Object(map)),
-                        Event::Scalar(key, ..) => key.to_string(),
+                        Event::MappingEnd { .. } => return Ok(Value::Object(map)),
+                        Event::Scalar { value: key, .. } => key.to_string(),
                         other => return Err(format!("a key must be a text, not {other:?}")),
                     };
                     let event = self.next()?;
@@ -77,7 +77,7 @@ impl<'a> Reader<'a> {
 /// Quoted scalars are always text. Of numbers only whole ones are read, so `1.20` stays a version.
 fn scalar(text: &str, style: ScalarStyle) -> Value {
     match text {
-        _ if style != ScalarStyle::Plain => text.into(),
+        _ if !style.is_plain() => text.into(),
         "" | "~" | "null" => Value::Null,
         "true" => true.into(),
         "false" => false.into(),

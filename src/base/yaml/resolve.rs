@@ -25,7 +25,7 @@ pub(super) struct Scalar {
 /// goyaml's message.
 pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Scalar, String> {
     let Some(tag) = tag else {
-        let value = if style == ScalarStyle::Plain { plain(text)?.0 } else { text.into() };
+        let value = if style.is_plain() { plain(text)?.0 } else { text.into() };
         return Ok(Scalar { value, loss: None });
     };
 

@@ -9,7 +9,7 @@ use tokio_rustls::rustls::client::danger::{
     HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier,
 };
 use tokio_rustls::rustls::crypto::{
-    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature,
+    WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature,
 };
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
@@ -55,7 +55,7 @@ pub fn acceptor(pem: &str) -> Result<(TlsAcceptor, String)> {
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes())
         .context("no PEM private key was found; specify its file with --tls-key")?;
 
-    let builder = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
+    let builder = ServerConfig::builder_with_provider(podlab_wire::crypto::provider())
         .with_safe_default_protocol_versions()?;
     let mut config = builder.with_no_client_auth().with_single_cert(chain, key)?;
     config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
@@ -63,7 +63,7 @@ pub fn acceptor(pem: &str) -> Result<(TlsAcceptor, String)> {
 }
 
 pub fn client_config(trust: Trust) -> Result<ClientConfig> {
-    let provider = Arc::new(ring::default_provider());
+    let provider = podlab_wire::crypto::provider();
     let algorithms = provider.signature_verification_algorithms;
     let builder =
         ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;

@@ -10,7 +10,6 @@ use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
     ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, SanType,
 };
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, ServerConfig};
@@ -121,7 +120,7 @@ fn tls_config(
     certificate: CertificateDer<'static>,
     key: Vec<u8>,
 ) -> Result<Arc<ServerConfig>, IdentityError> {
-    let provider = Arc::new(ring::default_provider());
+    let provider = crate::crypto::provider();
     let mut roots = RootCertStore::empty();
     roots.add(ca).map_err(tls_error)?;
 

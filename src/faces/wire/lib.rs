@@ -21,6 +21,7 @@ mod channels;
 mod client_clock;
 mod compat;
 pub mod component_status;
+pub mod crypto;
 pub mod documents;
 mod flow_headers;
 pub mod framing;

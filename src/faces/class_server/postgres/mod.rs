@@ -11,7 +11,6 @@ use tokio_postgres::Config;
 use tokio_postgres::config::{Host, SslMode};
 use tokio_postgres_rustls::MakeRustlsConnect;
 use tokio_rustls::rustls::ClientConfig;
-use tokio_rustls::rustls::crypto::ring;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 use tokio_rustls::rustls::pki_types::pem::PemObject;
 
@@ -92,7 +91,7 @@ impl Address {
 
     /// Reads the files anew for each connection, since certificates are renewed.
     pub(super) fn tls(&self) -> Result<MakeRustlsConnect> {
-        let provider = Arc::new(ring::default_provider());
+        let provider = podlab_wire::crypto::provider();
         let verifier = Verifier::new(&self.check, provider.signature_verification_algorithms)?;
         let builder =
             ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;

@@ -84,7 +84,7 @@ fn operations(one: &[Vec<u8>], two: &[Vec<u8>]) -> Vec<DiffOp> {
     let new_len = rest.1.len() - last;
 
     if old_len + new_len <= LINES_MAX {
-        return capture_diff_slices(Algorithm::Myers, one, two);
+        return capture_diff_slices(Algorithm::RawMyers, one, two);
     }
 
     let same = |old_index, new_index, len| DiffOp::Equal { old_index, new_index, len };

@@ -68,29 +68,29 @@ pub(in crate::yq) fn read(document: &Document, tree: &mut Tree) -> Outcome<Id> {
 impl Builder<'_, '_> {
     fn take(&mut self, event: Event<'_>, span: Span) -> Outcome<()> {
         match event {
-            Event::Anchor(anchor, name) => {
+            Event::Anchor { anchor_id: anchor, name, .. } => {
                 let id = self.latest.expect("an anchor follows its node");
                 self.tree[id].notes_mut().anchor = name.into_owned();
                 self.anchored.insert(anchor, id);
             }
-            Event::Comment(text, _) => self.outline.comments.push(Comment {
+            Event::Comment { value: text, .. } => self.outline.comments.push(Comment {
                 text: format!("#{}", text.trim_end_matches('\r')),
                 line: span.start.line(),
                 column: span.start.col(),
             }),
-            Event::Scalar(text, style, _, tag) => {
-                let is_absent = style == ScalarStyle::Plain && span.is_empty();
+            Event::Scalar { value: text, style, tag, .. } => {
+                let is_absent = style.is_omitted();
                 let id = self.place(scalar(if is_absent { "" } else { &text }, style), span)?;
                 self.set_tag(id, tag.as_deref());
 
                 // The comment of a block scalar follows its `|`, on the line of its key or dash.
-                if matches!(style, ScalarStyle::Literal | ScalarStyle::Folded) {
+                if style.is_literal() || style.is_folded() {
                     self.outline.note_end(id, self.outline.header_line(span.start.line()));
                 } else if !is_absent {
                     self.outline.note_end(id, span.end.line());
                 }
             }
-            Event::Alias(anchor) => {
+            Event::Alias { anchor_id: anchor, .. } => {
                 let Some(&target) = self.anchored.get(&anchor) else {
                     return fail("yaml: unknown anchor");
                 };
@@ -98,22 +98,22 @@ impl Builder<'_, '_> {
                 let id = self.place(Node { kind: Kind::Alias(target), ..alias }, span)?;
                 self.outline.note_end(id, span.end.line());
             }
-            Event::SequenceStart(style, _, tag) => {
+            Event::SequenceStart { style, tag, .. } => {
                 let id = self.start(Node::sequence(), style, span)?;
                 self.set_tag(id, tag.as_deref());
             }
-            Event::MappingStart(style, _, tag) => {
+            Event::MappingStart { style, tag, .. } => {
                 let id = self.start(Node::mapping(), style, span)?;
                 self.set_tag(id, tag.as_deref());
             }
-            Event::SequenceEnd | Event::MappingEnd => {
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
                 if let Some(Open { id, .. }) = self.open.pop()
                     && self.tree[id].style == Style::Flow
                 {
                     self.outline.note_end(id, span.start.line());
                 }
             }
-            Event::DocumentStart(..) if self.root.is_some() => {
+            Event::DocumentStart { .. } if self.root.is_some() => {
                 return fail("yaml: did not find expected <document start>");
             }
             _ => {}
@@ -171,11 +171,11 @@ impl Builder<'_, '_> {
 
 fn scalar(text: &str, style: ScalarStyle) -> Node {
     let style = match style {
-        ScalarStyle::Plain => return Node::scalar(Tag::of_plain(text), text),
-        ScalarStyle::SingleQuoted => Style::Single,
-        ScalarStyle::DoubleQuoted => Style::Double,
-        ScalarStyle::Literal => Style::Literal,
-        ScalarStyle::Folded => Style::Folded,
+        ScalarStyle::SingleQuoted { .. } => Style::Single,
+        ScalarStyle::DoubleQuoted { .. } => Style::Double,
+        ScalarStyle::Literal { .. } => Style::Literal,
+        ScalarStyle::Folded { .. } => Style::Folded,
+        _ => return Node::scalar(Tag::of_plain(text), text),
     };
     Node { style, ..Node::string(text) }
 }
