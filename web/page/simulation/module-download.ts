@@ -17,7 +17,7 @@ function decompression(onProgress: OnProgress) {
     transform(packed, controller) {
       received += packed.length;
       onProgress((100 * received) / file.bytes);
-      for (let rest = packed, hasMore = true; hasMore; ) {
+      for (let rest = packed, hasMore = true; hasMore;) {
         const result = decoder.dec(rest, CHUNK_BYTES);
         controller.enqueue(result.buf);
         rest = rest.subarray(result.input_offset);

@@ -66,7 +66,7 @@ export async function fetchForSimulation(url: string): Promise<Request> {
     const parts: BlobPart[] = [];
 
     // The module refuses a file that is too large, and needs only its start for that.
-    for (let length = 0; reader && length <= DOWNLOAD_BYTES_MAX; ) {
+    for (let length = 0; reader && length <= DOWNLOAD_BYTES_MAX;) {
       clearTimeout(silence);
       silence = abortAfter(SILENCE_MILLIS_MAX);
       const { value } = await reader.read();

@@ -91,7 +91,7 @@ export class TerminalMouse {
     if (this.#isDragPending) return;
 
     this.#isDragPending = true;
-    for (let sent: Cell | undefined; this.#dragged && sent !== this.#dragged; ) {
+    for (let sent: Cell | undefined; this.#dragged && sent !== this.#dragged;) {
       sent = this.#dragged;
       await this.#tell("drag", sent);
     }

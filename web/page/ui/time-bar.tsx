@@ -78,7 +78,7 @@ function Track({ time: { now, present, clock, marks, losses } }: { time: Time })
     hold(Math.min(millis, present));
     if (isBusy) return;
 
-    for (let sent = -1; sent !== wanted.current; ) {
+    for (let sent = -1; sent !== wanted.current;) {
       sent = wanted.current;
       await perform({ do: "lookAt", millis: sent });
     }
