@@ -4,7 +4,6 @@
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import zlib from "node:zlib";
 import { hash, serviceWorker } from "./offline.mjs";
@@ -38,7 +37,7 @@ const LICENSE_FILES = [
   ...["@marijn/find-cluster-break", "crelt", "style-mod", "w3c-keyname"].map((name) => `${name}/LICENSE`),
 ];
 
-const here = path.dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const read = (...names) => fs.readFileSync(path.join(here, ...names));
 
 function fail(message) {
@@ -119,8 +118,9 @@ const folder = path.resolve(positionals[0] ?? path.join(targetFolder, "site"));
 const present = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
 if (present.includes("index.html") && !present.includes("module-file.js")) fail(`${folder} holds another site; name an empty folder`);
 
-const module = compileModule(targetFolder, values);
+// npm refuses an outdated Node.js, so it runs before the long compilation.
 run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+const module = compileModule(targetFolder, values);
 const files = await siteFiles(module, values);
 fs.mkdirSync(folder, { recursive: true });
 for (const old of present.filter((name) => /^podlab-[0-9a-f]{16}\.bin$|-[0-9A-Z]{8}\.js$/.test(name))) fs.rmSync(path.join(folder, old));

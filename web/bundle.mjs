@@ -1,7 +1,6 @@
 // Turns the TypeScript and the styles in page/ into the scripts, style sheets and fonts of the site.
 
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 /** `site:NAME` is a file of the site that is not bundled. page/site-files.d.ts says why. */
@@ -11,7 +10,7 @@ const siteFiles = {
 };
 
 const OPTIONS = {
-  absWorkingDir: path.dirname(fileURLToPath(import.meta.url)),
+  absWorkingDir: import.meta.dirname,
   bundle: true,
   minify: true,
   format: "esm",

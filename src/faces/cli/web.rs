@@ -26,7 +26,7 @@ const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
 /// the list.
 const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 const NO_SITE: &str = "this podlab does not include the web app, which is built separately.
-Run this in podlab's source folder. It needs Node 20 and Python 3, and takes about ten minutes:
+Run this in podlab's source folder. It needs Node 26 and Python 3, and takes about ten minutes:
 
   rustup target add wasm32-unknown-unknown
   node web/build.mjs --quick --debug

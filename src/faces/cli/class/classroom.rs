@@ -40,7 +40,7 @@ use crate::{environment, files, programme, sources, threads, web};
 const NO_SITE: &str = "\
 Only terminals can join: this podlab was built without the web app.
 To build the web app, run this in podlab's source folder and restart the class.
-It requires Node 20 and Python 3, and takes about ten minutes:";
+It requires Node 26 and Python 3, and takes about ten minutes:";
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
 pub(crate) const DEFAULT_DURATION: SimDuration = SimDuration::from_secs(12 * 3_600);
