@@ -165,4 +165,4 @@ jobs:
           # Python writes the version 0.4.0-rc.1 as 0.4.0rc1, so it is taken from the name of a wheel.
           wheels=(podlab-*.whl)
           version=$(cut -d- -f2 <<<"${wheels[0]}")
-          pipx run uv==0.13.15 publish --trusted-publishing always "${wheels[@]}" "podlab-$version.tar.gz"
+          pipx run uv==0.14.1 publish --trusted-publishing always "${wheels[@]}" "podlab-$version.tar.gz"
