@@ -36,11 +36,10 @@ pub enum Trust {
 
 /// A self-signed certificate and its key, as PEM.
 pub fn self_signed(host: &str) -> Result<String> {
-    let made = rcgen::generate_simple_self_signed([
-        host.trim_matches(['[', ']']).to_owned(),
-        "localhost".to_owned(),
-    ])?;
-    Ok(made.cert.pem() + &made.signing_key.serialize_pem())
+    let names = [host.trim_matches(['[', ']']).to_owned(), "localhost".to_owned()];
+    let key = podlab_wire::crypto::generate_key()?;
+    let certificate = rcgen::CertificateParams::new(names)?.self_signed(&key)?;
+    Ok(certificate.pem() + &key.serialize_pem())
 }
 
 pub(super) fn fingerprint(certificate: &[u8]) -> String {

@@ -18,7 +18,7 @@ const UTC_TIME: u8 = 0x17;
 const SEQUENCE: u8 = 0x30;
 const EXTENSIONS: u8 = 0xa3;
 const VERSION_3: &[u8] = b"\xa0\x03\x02\x01\x02";
-/// The algorithm of `KeyPair::generate`. Source: RFC 5758.
+/// The algorithm of [`generate_key`](crate::crypto::generate_key). Source: RFC 5758.
 const ECDSA_WITH_SHA256: &[u8] = b"\x30\x0a\x06\x08\x2a\x86\x48\xce\x3d\x04\x03\x02";
 /// The extension `extKeyUsage` with `clientAuth`.
 const CLIENT_AUTH: &[u8] =

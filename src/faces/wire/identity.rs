@@ -8,13 +8,14 @@ use std::sync::Arc;
 use podlab_engine::hex;
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
-    ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, SanType,
+    ExtendedKeyUsagePurpose, IsCa, KeyUsagePurpose, SanType,
 };
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 
 use super::authority::Authority;
+use super::crypto;
 
 /// The user that the kubeconfig names. Source: kubeadm's `admin.conf`.
 pub const ADMIN: &str = "kubernetes-admin";
@@ -52,11 +53,11 @@ impl Identity {
     /// # Errors
     /// If the system's random number generator fails.
     pub fn new(address: IpAddr) -> Result<Self, IdentityError> {
-        let ca = CertifiedIssuer::self_signed(ca_params(), KeyPair::generate()?)?;
+        let ca = CertifiedIssuer::self_signed(ca_params(), crypto::generate_key()?)?;
 
-        let server_key = KeyPair::generate()?;
+        let server_key = crypto::generate_key()?;
         let server = server_params(address)?.signed_by(&server_key, &ca)?;
-        let client_key = KeyPair::generate()?;
+        let client_key = crypto::generate_key()?;
         let client = client_params().signed_by(&client_key, &ca)?;
         let tls = tls_config(ca.der().clone(), server.der().clone(), server_key.serialize_der())?;
 
@@ -120,7 +121,7 @@ fn tls_config(
     certificate: CertificateDer<'static>,
     key: Vec<u8>,
 ) -> Result<Arc<ServerConfig>, IdentityError> {
-    let provider = crate::crypto::provider();
+    let provider = crypto::provider();
     let mut roots = RootCertStore::empty();
     roots.add(ca).map_err(tls_error)?;
 
