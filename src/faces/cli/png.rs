@@ -1,4 +1,4 @@
-//! A screen as PNG. What draws it brings 35 packages, so it is the feature `png`; every package
+//! A screen as PNG. What draws it brings dozens of packages, so it is the feature `png`; every package
 //! that can be downloaded has it.
 
 use super::failure::Failure;
@@ -11,10 +11,10 @@ use super::failure::Failure;
 pub fn png(svg: &str) -> Result<Vec<u8>, Failure> {
     use resvg::{tiny_skia, usvg};
 
-    let mut options = usvg::Options::default();
-    options.fontdb_mut().load_system_fonts();
-    let tree =
-        usvg::Tree::from_str(svg, &options).map_err(|error| cannot_draw(error.to_string()))?;
+    let fonts = usvg::FontdbResolver::system();
+    let resolvers = usvg::Resolvers { font: &fonts, ..usvg::Resolvers::default() };
+    let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &resolvers)
+        .map_err(|error| cannot_draw(error.to_string()))?;
     let size = tree.size().to_int_size();
     let mut pixmap = tiny_skia::Pixmap::new(size.width(), size.height())
         .ok_or_else(|| cannot_draw("the screen has no size".to_owned()))?;
