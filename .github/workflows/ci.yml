@@ -45,6 +45,8 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: cargo doc --locked --workspace --no-deps --document-private-items
+      # Only the packages enable this feature, so no test compiles it.
+      - run: cargo check --locked --features png
 
   # The lints, the browser, PostgreSQL and the comparisons with real shells, kubectl and helm are left to Linux.
   other-systems:
