@@ -1,5 +1,5 @@
-//! A screen as PNG. What draws it brings dozens of packages, so it is the feature `png`; every package
-//! that can be downloaded has it.
+//! A screen as PNG. The renderer adds dozens of crates, so it is behind the feature `png`, which
+//! all release packages enable.
 
 use super::failure::Failure;
 

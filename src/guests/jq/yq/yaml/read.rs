@@ -175,6 +175,7 @@ fn scalar(text: &str, style: ScalarStyle) -> Node {
         ScalarStyle::DoubleQuoted { .. } => Style::Double,
         ScalarStyle::Literal { .. } => Style::Literal,
         ScalarStyle::Folded { .. } => Style::Folded,
+        // Plain, the only other style of YAML; the enum is non-exhaustive.
         _ => return Node::scalar(Tag::of_plain(text), text),
     };
     Node { style, ..Node::string(text) }
