@@ -25,6 +25,7 @@ pub(crate) struct Fetch {
     #[arg(value_name = "URL", required_unless_present = "examples")]
     urls: Vec<String>,
     /// Download all files under https://k8s.io/examples/, which the kubernetes.io docs use.
+    #[expect(rustdoc::bare_urls, reason = "the comment is the help text")]
     #[arg(long)]
     examples: bool,
     /// With --examples: copy them from a clone of github.com/kubernetes/website instead.

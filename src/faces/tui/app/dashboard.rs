@@ -1,4 +1,4 @@
-//! Connects the [dashboard](podlab_app::dashboard) to the app: its keys, its commands, and the work
+//! Connects the [dashboard] to the app: its keys, its commands, and the work
 //! that it does between frames.
 
 use podlab_app::action::{Action, TimeCommand, View};

@@ -1,4 +1,4 @@
-//! Tries the failures of a [board](podlab_scenario::board), each in its own copies of one cluster.
+//! Tries the failures of a [board], each in its own copies of one cluster.
 //! A failure counts as survived only if it is at each of several instants.
 
 mod rules;
