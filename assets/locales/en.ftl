@@ -2059,22 +2059,57 @@ experiment-warning-stuck-rollout = the rollout that started at { $clock } never 
 experiment-warning-nothing-changed = the command at { $clock } changed nothing, because the object was already in that state.
 experiment-warning-no-effect = the expected symptom of the failure at { $clock } did not appear.
 experiment-warning-still-waiting = the run ended while Kubernetes was still waiting to react to the entry at { $clock }. Increase `duration` to see the result.
-experiment-warning-repair-failed = the failure at { $clock } was not repaired: { $detail }
-experiment-warning-after-failed-command = the check at { $clock } follows a command that failed.
-experiment-warning-unknown-namespace = the check at { $clock } names the namespace { $name }, which does not exist.
-experiment-warning-impossible-value = the check at { $clock } compares with `{ $name }`, which can never occur there.
-experiment-warning-misspelt-value = the check at { $clock } compares with `{ $name }`, which can never occur there. Did you mean `{ $detail }`?
-experiment-warning-not-base64 = the check at { $clock } compares base64 data with plain text. Encode the value in base64.
-experiment-warning-string-data = the check at { $clock } reads `stringData`, which a stored Secret never contains. Check `data` instead.
-experiment-warning-other-status = the check at { $clock } passes only because kubectl prints the STATUS of { $name } as `{ $detail }`.
-experiment-warning-no-pods = { $name } had no Pods for the check at { $clock } to count. Also check `ready`.
-experiment-warning-not-started = no container of { $name } had started before the check at { $clock }. Also check `ready`.
-experiment-warning-other-kind = the check at { $clock } finds `{ $name }` absent, but { $detail } exists. Name that kind if you meant it.
-experiment-warning-empty-list = the check at { $clock } tests the elements of an empty list. Check its names and labels.
 experiment-warning-unreached = no request reaches { $name }, so breaking it could not fail any.
 experiment-warning-late-quota = ResourceQuota { $name } is listed after Pods that it would have refused. A quota does not remove existing Pods, so list it first to apply it to them.
 experiment-warning-outdated-call = { $detail } of { $name } changed at { $clock }, but its placeholder still calls the original address.
 experiment-warning-unanswered-call = the call from { $name } to { $detail } failed from the start, so it is left out of the requests.
+experiment-why-nothing-changed = its commands changed nothing, because the objects were already in that state.
+experiment-why-still-waiting = the run ended while Kubernetes was still waiting to react. Increase `duration`, or remove it.
+experiment-why-dropped-call = a call between two workloads fails from the start, so the requests leave it out. Correct its address, or list the calls that matter under `workloads`.
+experiment-why-unknown = podlab cannot tell how the real program would behave. Describe its image under `images`.
+experiment-why-proves-nothing = the check could not have failed.
+experiment-check-proves-nothing = The check at { $clock } proves nothing.
+doubt-meant = { $text } Did you mean `{ $meant }`?
+doubt-unknown-namespace = The namespace `{ $name }` does not exist.
+doubt-misspelt = `{ $name }` looks misspelt.
+doubt-impossible-value = The value `{ $name }` can never occur there.
+doubt-not-base64 = It compares base64 data with plain text. Encode the value in base64.
+doubt-string-data = It reads `stringData`, which a stored Secret never contains. Check `data` instead.
+doubt-other-status = It is true only because kubectl prints the STATUS of { $name } as `{ $status }`.
+doubt-no-pods = { $name } has no Pods to count. Also check `ready`.
+doubt-not-started = No container of { $name } has started. Also check `ready`.
+doubt-other-kind = `{ $name }` is absent, but an object of another kind has that name.
+doubt-empty-list = It tests the elements of an empty list. Check its names and labels.
+mishap-command-failed = `{ $line }` failed with exit code { $code }. If that is intended, add `expect: {"{"}checkFailed: true{"}"}`.
+mishap-command-not-run = `{ $line }` never ran, because the line before it never finished.
+mishap-entry-not-run = The run stopped before this entry.
+mishap-repair-refused = The repair was refused: { $error }
+mishap-variant-refused = The variant { $name } could not be set up: { $error }
+mishap-not-ready = Not all Pods of { $name } became ready.
+mishaps-command-failed = { $count ->
+    [one] 1 command failed.
+   *[other] { $count } commands failed.
+}
+mishaps-command-not-run = { $count ->
+    [one] 1 script never finished.
+   *[other] { $count } scripts never finished.
+}
+mishaps-entry-not-run = { $count ->
+    [one] 1 entry did not run.
+   *[other] { $count } entries did not run.
+}
+mishaps-repair-refused = { $count ->
+    [one] 1 repair was refused.
+   *[other] { $count } repairs were refused.
+}
+mishaps-variant-refused = { $count ->
+    [one] 1 variant could not be set up.
+   *[other] { $count } variants could not be set up.
+}
+mishaps-not-ready = { $count ->
+    [one] 1 workload did not become ready.
+   *[other] { $count } workloads did not become ready.
+}
 experiment-strict-failed = The run failed, because --strict treats warnings as failures.
 experiment-why-never-ready = a workload has had no ready Pod since the start.
 experiment-why-never-complete = a workload has been missing some Pods since the start.
@@ -2120,7 +2155,6 @@ lane-latency = latency
 lab-victims = This affects { $count } of the { $ready } ready Pods.
 experiment-check-holds = The condition is true at { $clock }.
 experiment-check-fails = The condition is false at { $clock }.
-experiment-check-empty = It proves nothing, because `all` was applied to an empty list. Check its names and labels.
 check-field-differs = { $object }: { $field } is { $found }, expected { $expected }.
 check-status-differs = { $object } is { $found }, expected { $expected }.
 check-field-unset = { $object }: { $field } is not set, expected { $expected }.

@@ -27,6 +27,7 @@ spec:
       zh-Hans: 第二台 master 看起来像备用的。但每台 master 上都有一个 etcd（集群的数据库）成员，每次写入都需要过半数的成员同意。现在 master-1 断电。
   - at: 12s
     run: [kubectl scale deployment/web --replicas=3 --request-timeout=5s]
+    expect: {checkFailed: true}
     say:
       en: >-
         master-2 is still running, and web keeps serving. But one of two is only half, not a majority. Watch an attempt

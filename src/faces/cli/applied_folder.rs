@@ -7,7 +7,9 @@ use podlab_app::locale::Locale;
 use podlab_app::why::{Answer, Reader, command_for};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
 use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Slip, Subject};
-use podlab_import::as_written::{Need, Preparation, Sandbox, Source, WAIT_MAX, Way, execute};
+use podlab_import::as_written::{
+    Need, Preparation, Sandbox, Source, WAIT_MAX, Way, execute, is_custom_kind,
+};
 use podlab_machine::image::Reference;
 use podlab_model::core::{Container, Event};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -20,6 +22,8 @@ use super::failure::Failure;
 const START_TIME: SimDuration = SimDuration::from_secs(60);
 const LOOK_INTERVAL: SimDuration = SimDuration::from_secs(15);
 const PROBLEMS_MAX: usize = 100;
+/// kubectl's words for a kind that the API server does not have.
+pub(super) const NO_SUCH_KIND: &str = "no matches for kind ";
 
 pub(super) const WORKLOADS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
 
@@ -43,6 +47,36 @@ pub(super) struct Applied {
     /// `None` if it has succeeded.
     pub(super) error: Option<String>,
     pub(super) slips: Vec<Slip>,
+}
+
+impl Applied {
+    /// The lines of its output that report a refusal, other than that of a skipped kind.
+    pub(super) fn errors(&self) -> Vec<&str> {
+        self.error.iter().flat_map(|output| output.lines()).filter(|line| is_error(line)).collect()
+    }
+
+    /// The custom resources whose definitions are not among the files.
+    pub(super) fn skipped_kinds(&self) -> impl Iterator<Item = String> {
+        self.error.iter().flat_map(|output| output.lines()).filter_map(custom_kind_in)
+    }
+}
+
+pub(super) fn is_success(line: &str) -> bool {
+    [" created", " unchanged", " configured"].iter().any(|end| line.ends_with(end))
+}
+
+fn is_error(line: &str) -> bool {
+    let remarks = ["Warning:", "# Warning:", "ensure CRDs are installed first", "Release \""];
+    let is_remark = line.is_empty() || remarks.iter().any(|start| line.starts_with(start));
+    !is_remark && !is_success(line) && custom_kind_in(line).is_none()
+}
+
+/// The kind that a line of kubectl misses, if an operator may define it.
+fn custom_kind_in(line: &str) -> Option<String> {
+    let (_, rest) = line.split_once(NO_SUCH_KIND)?;
+    let quoted: Vec<&str> = rest.split('"').collect();
+    let (kind, version) = (*quoted.get(1)?, *quoted.get(3)?);
+    is_custom_kind(kind, version).then(|| format!("{kind} ({version})"))
 }
 
 impl<'w> AppliedFolder<'w> {

@@ -231,7 +231,8 @@ pub struct List {
 /// Arguments of `lint` and `test`.
 #[derive(Debug, Args)]
 pub struct Paths {
-    /// Scenario names, files or folders [default: all built-in scenarios].
+    /// Scenario names, files or folders [default: the current folder, or the built-in scenarios if
+    /// it contains no YAML file].
     pub paths: Vec<PathBuf>,
     #[command(flatten)]
     pub fetch: FetchOptions,

@@ -21,7 +21,7 @@ use super::args::{Format, Paths};
 use super::console::Console;
 use super::failure::Failure;
 use super::progress_line::Doing;
-use super::sources::LessonFile;
+use super::sources::{self, LessonFile};
 use super::{course_folder, killercoda};
 
 /// Returns 0 when no finding is an error.
@@ -29,7 +29,8 @@ use super::{course_folder, killercoda};
 /// # Errors
 /// When a path does not exist or a file cannot be read.
 pub(crate) fn lint(args: &Paths, out: &mut Console<'_>) -> Result<u8, Failure> {
-    let (converted, lessons) = killercoda::with_lessons(&args.paths)?;
+    let paths = sources::or_current_folder(&args.paths)?;
+    let (converted, lessons) = killercoda::with_lessons(&paths)?;
     let mut findings: Vec<_> = converted.iter().flat_map(Converted::lint).collect();
     for (number, lesson) in (1..).zip(&lessons) {
         let _progress = out.progress(Doing::Scenario { number, count: lessons.len() })?;
@@ -42,7 +43,7 @@ pub(crate) fn lint(args: &Paths, out: &mut Console<'_>) -> Result<u8, Failure> {
         });
         findings.append(&mut found);
     }
-    for folder in course_folder::all_in(&args.paths)? {
+    for folder in course_folder::all_in(&paths)? {
         // A lesson that does not load has its finding already.
         let mut found = course::lint(&folder);
         found.retain(|finding| !findings.contains(finding));

@@ -12,7 +12,7 @@ use podlab_scenario::course::{self, Course};
 use podlab_scenario::{Language, catalog, schema};
 use podlab_session::quoted;
 
-use super::failure::{Failure, warn};
+use super::failure::Failure;
 use super::files::{folder_of, free_name, write_shared};
 use super::import::{Origin, REPORT_LINES};
 use super::repository::Repository;
@@ -137,7 +137,6 @@ fn experiment_of(
     out: &mut dyn Write,
 ) -> Result<String, Failure> {
     let repository = Repository::open(source)?;
-    repository.skipped().for_each(warn);
     let root = repository.root.canonicalize()?;
     let inner = folder
         .canonicalize()

@@ -106,7 +106,7 @@ fn read(path: &Path, selection: &Selection, visits: &Visits) -> Result<OwnFiles,
 
     let manifests = as_written::read(&folder, part).map_err(Failure::input)?;
     own.files.extend(manifests.files);
-    for error in manifests.unreadable.into_iter().chain(manifests.broken_links) {
+    for error in manifests.unreadable {
         if !own.unreadable.contains(&error) {
             own.unreadable.push(error);
         }

@@ -223,7 +223,6 @@ fn app_for_manifests(
     }
 
     // The app hides the notes, which are there again afterwards.
-    runnable.skipped.iter().for_each(warn);
     runnable.notes.iter().try_for_each(|note| writeln!(out, "{note}"))?;
     out.flush()?;
     Ok(app)

@@ -26,17 +26,28 @@ pub(super) struct Repository {
     pub(super) part: String,
     /// There is at least one.
     pub(super) ways: Ways,
+    /// The files that may be manifests. There are none, except after [`Self::open_readable`].
     pub(super) unreadable: Vec<FolderError>,
-    pub(super) broken_links: Vec<FolderError>,
 }
 
 impl Repository {
+    /// Refuses a folder with a manifest that cannot be read: the rest would be another application.
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
         Self::open_with(path, None)
     }
 
     /// Like [`Self::open`]; what is looked at in a folder is noted in `visits`.
     pub(super) fn open_with(path: &Path, visits: Option<&Visits>) -> Result<Self, Failure> {
+        let repository = Self::open_readable(path, visits)?;
+        if repository.unreadable.is_empty() {
+            return Ok(repository);
+        }
+        let errors = repository.unreadable.iter().map(ToString::to_string);
+        Err(Failure::input(Vec::from_iter(errors).join("\n")))
+    }
+
+    /// Opens what can be read, for a command that reports the rest.
+    pub(super) fn open_readable(path: &Path, visits: Option<&Visits>) -> Result<Self, Failure> {
         if path.is_dir() {
             return Self::of_folder(path, visits);
         }
@@ -64,7 +75,6 @@ impl Repository {
             part: String::new(),
             ways: Ways::of_file(&name, content),
             unreadable: Vec::new(),
-            broken_links: Vec::new(),
         }
     }
 
@@ -98,7 +108,6 @@ impl Repository {
             part: String::new(),
             ways: Ways { all: Vec::from_iter(ways.reduce(Way::and)), unused: Vec::new() },
             unreadable: Vec::new(),
-            broken_links: Vec::new(),
         })
     }
 
@@ -121,23 +130,17 @@ impl Repository {
             }
 
             let ways = Ways::find(&manifests, &part).map_err(|error| refusal(path, &error))?;
-            let Manifests { unreadable, broken_links, .. } = manifests;
+            let Manifests { unreadable, .. } = manifests;
             if ways.all.is_empty() {
                 let nothing = || refusal(path, "it contains no manifest, kustomization or chart");
-                let skipped = unreadable.first().or(broken_links.first());
-                return Err(skipped.map_or_else(nothing, Failure::input));
+                return Err(unreadable.first().map_or_else(nothing, Failure::input));
             }
-            return Ok(Self { root, part, ways, unreadable, broken_links });
+            return Ok(Self { root, part, ways, unreadable });
         }
         Err(refusal(
             path,
             &format!("a kustomization refers to files more than {LEVELS_UP_MAX} folders above it"),
         ))
-    }
-
-    /// The files that may be manifests and were skipped, each with the reason.
-    pub(super) fn skipped(&self) -> impl Iterator<Item = &FolderError> {
-        self.unreadable.iter().chain(&self.broken_links)
     }
 
     /// The ways of `--way` as one. `None` without names.

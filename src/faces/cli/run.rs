@@ -16,7 +16,7 @@ use podlab_scenario::{Language, ScriptReader, board};
 use super::args::{self, Format};
 use super::console::Console;
 use super::disk_folder::Visits;
-use super::failure::{Failure, warn};
+use super::failure::Failure;
 use super::files::read_text;
 use super::progress_line::Doing;
 use super::run_story::{self, is_reached};
@@ -49,7 +49,6 @@ fn run_scenario(
 ) -> Result<u8, Failure> {
     let locale = Locale::new(language.unwrap_or(Language::English));
     let runnable = Runnable::open(&args.scenario, &locale, &Visits::default())?;
-    runnable.skipped.iter().for_each(warn);
     let scenario = Arc::clone(&runnable.scenario);
     let has_commands = args.solution.is_some() || args.script.is_some();
     if has_commands && is_stepless(&scenario) {

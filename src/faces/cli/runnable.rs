@@ -27,8 +27,6 @@ pub(super) struct Runnable {
     pub(super) is_of_manifests: bool,
     /// What it has added, chosen or left out for that.
     pub(super) notes: Vec<String>,
-    /// The manifests that could not be read, each with the reason.
-    pub(super) skipped: Vec<String>,
     /// The manifest files, if the user has named more than one.
     pub(super) several_files: Vec<PathBuf>,
 }
@@ -88,13 +86,7 @@ impl Runnable {
     }
 
     fn of(scenario: Arc<Scenario>) -> Self {
-        Self {
-            scenario,
-            is_of_manifests: false,
-            notes: Vec::new(),
-            skipped: Vec::new(),
-            several_files: Vec::new(),
-        }
+        Self { scenario, is_of_manifests: false, notes: Vec::new(), several_files: Vec::new() }
     }
 
     fn of_folder(
@@ -150,8 +142,7 @@ impl Runnable {
         notes.extend(
             findings.into_iter().map(|finding| mistakes::as_load_error(finding).to_string()),
         );
-        let skipped = repository.skipped().map(ToString::to_string).collect();
-        Ok(Self { is_of_manifests: true, notes, skipped, ..Self::of(Arc::new(scenario)) })
+        Ok(Self { is_of_manifests: true, notes, ..Self::of(Arc::new(scenario)) })
     }
 }
 

@@ -292,6 +292,21 @@ fn no_files() -> Folder {
     Folder::in_memory::<&str, &str>("", [])
 }
 
+/// The paths for `lint` and `test`. They stay empty, which stands for the built-in scenarios, only
+/// if the current folder has nothing that the user could have meant.
+pub(super) fn or_current_folder(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+    if !paths.is_empty() {
+        return Ok(paths.to_vec());
+    }
+
+    let current = Path::new(".");
+    if !disk_search::files(current, &["yaml", "yml"])?.is_empty() || killercoda::is_meant(current) {
+        return Ok(vec![current.to_owned()]);
+    }
+    warn("this folder contains no YAML file, so podlab checks its built-in scenarios");
+    Ok(Vec::new())
+}
+
 /// Like [`files`], without the manifests and other YAML beside the lessons of a folder.
 pub(super) fn lesson_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     let mut lessons = Vec::new();

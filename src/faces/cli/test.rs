@@ -60,7 +60,8 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
 pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<u8, Failure> {
     let mut all_passed = true;
     let format = args.files.output;
-    let mut paths = args.files.paths.clone();
+    let mut paths = sources::or_current_folder(&args.files.paths)?;
+    let is_built_in = paths.is_empty();
     let incident = |path: &Path| IncidentName::parse(path.to_str()?).filter(|_| !path.exists());
     let incidents: Vec<IncidentName> = paths.iter().filter_map(|it| incident(it)).collect();
     paths.retain(|path| incident(path).is_none());
@@ -85,7 +86,7 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<
         let (scenario, proof) =
             prove(name).map_err(|error| Failure::input(format!("{name}: {error}")))?;
         all_passed &=
-            test_one(&scenario, proof, args, out)? && clumsy.test(&scenario, args, out)?;
+            test_one(&scenario, proof, args, clumsy, out)? && clumsy.test(&scenario, args, out)?;
     }
 
     let mut pages = PagesTest::new(args);
@@ -101,7 +102,7 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<
         let _progress = out.progress(next_scenario())?;
         let written = Arc::new(lesson.load()?);
         let scenario = sources::sized(&written, Size::Small)?;
-        if !Arc::ptr_eq(&scenario, &written) && !args.files.paths.is_empty() {
+        if !Arc::ptr_eq(&scenario, &written) && !is_built_in {
             let name = scenario.name();
             warn(format!(
                 "{name} is tested at its small size; set PODLAB_SIZE=full to test the full size"
@@ -113,16 +114,15 @@ pub(crate) fn run(args: &Test, clumsy: Clumsy, out: &mut Console<'_>) -> Result<
             continue;
         }
 
-        all_passed &= test_one(&scenario, Vec::new(), args, out)?
+        all_passed &= test_one(&scenario, Vec::new(), args, clumsy, out)?
             && clumsy.test_story(&scenario, &written, args, out)?
-                & clumsy.test_variants(&scenario, args, out)?
                 & clumsy.test(&scenario, args, out)?;
     }
 
     all_passed &= !pages.has_failure;
     let cards = tasks_of_cards(&paths)?;
     for card in &cards {
-        all_passed &= test_one(card, Vec::new(), args, out)?;
+        all_passed &= test_one(card, Vec::new(), args, clumsy, out)?;
     }
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
@@ -153,16 +153,17 @@ fn test_one(
     scenario: &Arc<Scenario>,
     before: Vec<Check>,
     args: &Test,
+    clumsy: Clumsy,
     out: &mut Console<'_>,
 ) -> Result<bool, Failure> {
-    let mut report = checks(scenario, args.seed);
+    let mut report = checks(scenario, args.seed, clumsy.strict);
     report.checks.splice(..0, before);
 
     // Other seeds would mostly repeat the failures of the first.
     let has_passed = report.is_passed();
     if has_passed {
         let seeds = (1..args.seeds).map(|more| args.seed.wrapping_add(more));
-        report.checks.extend(seeds.flat_map(|seed| other_seed(scenario, seed)));
+        report.checks.extend(seeds.flat_map(|seed| other_seed(scenario, seed, clumsy.strict)));
     }
 
     print(&report, args.files.output, out)?;
@@ -174,16 +175,16 @@ fn test_one(
     Ok(report.is_passed())
 }
 
-fn checks(scenario: &Arc<Scenario>, seed: u64) -> Report {
+fn checks(scenario: &Arc<Scenario>, seed: u64, is_strict: bool) -> Report {
     if is_experiment(scenario) {
-        return super::lab::experiment::test(scenario, seed);
+        return super::lab::experiment::test(scenario, seed, is_strict);
     }
     test_explained(scenario, seed, &test_why::explain)
 }
 
 /// The checks that fail with this seed, or one that stands for all.
-fn other_seed(scenario: &Arc<Scenario>, seed: u64) -> Vec<Check> {
-    let report = checks(scenario, seed);
+fn other_seed(scenario: &Arc<Scenario>, seed: u64, is_strict: bool) -> Vec<Check> {
+    let report = checks(scenario, seed, is_strict);
     if report.is_passed() {
         return vec![Check {
             name: format!("seed {seed}"),

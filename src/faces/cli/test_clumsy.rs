@@ -7,8 +7,6 @@ use std::sync::Arc;
 use podlab_fuzz::clumsy::{self, Outcome};
 use podlab_fuzz::story;
 use podlab_scenario::Scenario;
-use podlab_scenario::format::ScenarioSpec;
-use podlab_scenario::variant::{self, Strikes};
 use serde_json::json;
 
 use super::args::Format;
@@ -21,10 +19,10 @@ pub(crate) struct Clumsy {
     /// ends.
     #[arg(long)]
     clumsy: bool,
-    /// Like --clumsy, but fail the test on a dead end, a command in the lesson text that cannot
-    /// work, or a variant that the API server rejects.
+    /// Like --clumsy, but fail the test on any warning: a dead end, a command in the lesson text
+    /// that cannot work, or a warning of `podlab run`.
     #[arg(long)]
-    strict: bool,
+    pub(crate) strict: bool,
 }
 
 /// The outcome of one check.
@@ -78,27 +76,6 @@ impl Clumsy {
             warnings: flaws.iter().map(|flaw| flaw.warning(written).to_string()).collect(),
         };
         self.print(scenario, warned, args, out)
-    }
-
-    /// Prints nothing if every variant of an experiment can be set up.
-    pub(crate) fn test_variants(
-        self,
-        scenario: &Scenario,
-        args: &Test,
-        out: &mut dyn Write,
-    ) -> Result<bool, Failure> {
-        let variants = ScenarioSpec::of(scenario).variants.iter();
-        let warnings = Vec::from_iter(variants.filter_map(|variant| {
-            let changed = variant.scenario(scenario, Strikes::new());
-            let error = changed.and_then(|changed| variant::settled(&changed, args.seed)).err()?;
-            Some(format!("{}: {error}", variant.name))
-        }));
-        if warnings.is_empty() {
-            return Ok(true);
-        }
-
-        let detail = "some variants cannot be set up".to_owned();
-        self.print(scenario, Warned { check: "variants".to_owned(), detail, warnings }, args, out)
     }
 
     /// Returns whether the check passes.

@@ -33,6 +33,7 @@
 //! | `verdict` | compares an account with an `expect` |
 //! | `experiment` `trial` | a [`Programme`] records a timeline; a [`Trial`] plays one in a copy |
 //! | `comparison` | trials side by side: the fixes of one failure, or the [`variants`] of a file |
+//! | `run_verdict` | decides whether a run has passed, from its verdicts, its [`Mishap`]s and its warnings |
 //! | `alone` | measures one workload apart from its neighbours on a node, for `--all` |
 //! | `live` [`timers`] | the app: a [`LiveRun`] records the user's cluster and keeps its history; the countdowns |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
@@ -49,10 +50,12 @@ pub mod board;
 mod comparison;
 mod experiment;
 mod live;
+mod mishap;
 pub mod production;
 mod recorder;
 pub mod recording;
 pub mod referring;
+mod run_verdict;
 pub mod saved_steps;
 pub mod timers;
 mod trial;
@@ -72,7 +75,9 @@ pub use live::{
     Coverage, Difference, LiveRun, Retry, Review, RunRow, RunTable, Runs, Standing, Step, StepKind,
     is_observed, is_small,
 };
+pub use mishap::Mishap;
 pub use recorder::is_troubled;
 pub use recording::{Fact, Secrets, TEXTS};
+pub use run_verdict::{Case, CaseKind, RunStatus, RunVerdict};
 pub use trial::{LabError, Recipe, Trial};
 pub use verdict::{Figure, Verdict};

@@ -5,7 +5,9 @@ use std::fmt;
 use podlab_scenario::failure::Plan;
 use podlab_scenario::format::{self, Expectation, Share};
 
-use crate::account::{Account, HarmKind, Outcome, Unmeasured, whole_seconds};
+use crate::account::{Account, Behaviour, HarmKind, Outcome, Unmeasured, whole_seconds};
+
+pub(crate) const CHECK_FAILED: &str = "checkFailed";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
@@ -31,6 +33,15 @@ impl Verdict {
     #[must_use]
     pub fn ahead(expected: &Expectation) -> Vec<Self> {
         judge(expected, None, None, 0)
+    }
+
+    /// Whether it only marks a problem as intended. A variant without that problem is no worse.
+    #[must_use]
+    pub fn is_mark(&self) -> bool {
+        matches!(
+            (self.cost, self.expected),
+            (CHECK_FAILED, Figure::Flag(true)) | ("recovered", Figure::Flag(false))
+        )
     }
 
     #[must_use]
@@ -76,23 +87,24 @@ pub(crate) fn judge(
             account.ok_or(Unmeasured::Unfinished).and_then(|it| measure(&it.outcome, limit));
 
         let mut verdict = Verdict { cost, expected: figure, measured };
-        if let Some(doubt) = account.and_then(|it| it.doubt)
-            && verdict.is_met()
-            && about.is_voided_by(doubt, expected)
+        let mut doubts = account.iter().flat_map(|account| &account.doubts);
+        if verdict.is_met()
+            && let Some(doubt) =
+                doubts.find(|doubt| !doubt.is_intended_by(expected) && about.is_voided_by(**doubt))
         {
-            verdict.measured = Err(doubt);
+            verdict.measured = Err(*doubt);
         }
         verdicts.push(verdict);
     };
 
     match expected.requests_lost {
         Some(format::Amount::Count(count)) => {
-            add("requestsLost", Some(Amount(count)), About::Serving, &|it, limit| {
+            add("requestsLost", Some(Amount(count)), About::Requests, &|it, limit| {
                 it.requests_lost.against(limit).map(Amount)
             })
         }
         Some(format::Amount::Share(share)) => {
-            add("requestsLost", Some(Figure::Share(share)), About::Serving, &|it, _| {
+            add("requestsLost", Some(Figure::Share(share)), About::Requests, &|it, _| {
                 let sent = it.requests_sent.max(window);
                 let lost = it.requests_lost.against(share.0 * sent / Share::ALL.0)?;
                 Ok(Figure::Share(Share::of(lost, sent)))
@@ -103,7 +115,7 @@ pub(crate) fn judge(
     add(
         "latencyP99",
         expected.latency_p99.map(|it| Figure::Millis(it.0.as_millis())),
-        About::Serving,
+        About::Requests,
         &|it, _| {
             it.requests_lost
                 .gap
@@ -147,7 +159,7 @@ pub(crate) fn judge(
         let gap = if plan.is_some() { Unmeasured::NoStop } else { Unmeasured::NoContainerExit };
         kill.or(it.stop).map(|stop| Code(stop.code)).ok_or(gap)
     });
-    add("checkFailed", expected.check_failed.map(Flag), About::Commands, &|it, _| {
+    add(CHECK_FAILED, expected.check_failed.map(Flag), About::Commands, &|it, _| {
         if it.has(&HarmKind::CommandFailed) {
             Ok(Flag(true))
         } else if plan.is_some_and(|plan| plan.failure.check.is_none()) {
@@ -177,6 +189,7 @@ type Reading<'r> = &'r dyn Fn(&Outcome, u64) -> Result<Figure, Unmeasured>;
 /// What an expectation is about.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum About {
+    Requests,
     Serving,
     Recovery,
     Commands,
@@ -185,16 +198,15 @@ enum About {
 
 impl About {
     /// Otherwise a typo in a command, or a release that never goes out, would meet every expectation.
-    fn is_voided_by(self, doubt: Unmeasured, expected: &Expectation) -> bool {
-        let expects_error = expected.check_failed == Some(true);
+    fn is_voided_by(self, doubt: Unmeasured) -> bool {
         match doubt {
             Unmeasured::NoEffect => true,
             _ if self == Self::Commands => false,
-            Unmeasured::NothingMatched => true,
-            Unmeasured::CommandFailed => !expects_error,
-            _ if expects_error || expected.recovered == Some(false) => false,
             Unmeasured::NeverReady | Unmeasured::OutdatedModel => self != Self::Other,
             Unmeasured::NeverComplete => self == Self::Recovery,
+            // Whether a container is killed decides everything that follows.
+            Unmeasured::Unknown(Behaviour::Memory) => true,
+            Unmeasured::Unknown(_) | Unmeasured::DroppedCall => self == Self::Requests,
             _ => true,
         }
     }

@@ -1,4 +1,6 @@
-//! A check does not pass silently because there was nothing to check, or its value cannot occur.
+//! A check does not pass because there was nothing to check, it has a typo, or its value cannot occur.
+
+use serde_json::Value;
 
 use super::command::folder_with;
 use super::experiments::{deployment, experiment_with, failures, report, run, service};
@@ -55,7 +57,7 @@ fn with_checks(checks: &[&str]) -> String {
 
 #[slow]
 #[test]
-fn a_check_that_proves_nothing_passes_with_one_warning() {
+fn a_check_that_proves_nothing_fails() {
     let checks = [
         "{pod/crash: '!= CrashLoopBackoff'}",
         "{crash: '!= Bound'}",
@@ -87,14 +89,51 @@ fn a_check_that_proves_nothing_passes_with_one_warning() {
     ];
 
     let (code, report) = report(&with_checks(&checks), "");
-    let warnings = report["warnings"].as_array().unwrap();
-    assert_eq!(code, 0, "{report}");
-    for (second, check) in (10..).zip(checks) {
-        let clock = format!("0:{second}");
-        let own = warnings.iter().filter(|warning| warning.as_str().unwrap().contains(&clock));
-        assert_eq!(own.count(), 1, "{check}: {warnings:#?}");
+    assert_eq!(code, 1, "{report}");
+    let entries = report["failures"].as_array().unwrap();
+    for (check, entry) in checks.iter().rev().zip(entries.iter().rev()) {
+        assert_eq!(entry["expectations"][0]["measured"], Value::Null, "{check}: {entry}");
     }
-    assert!(!report["warnings"].to_string().contains("changeme"));
+
+    let errors = report["errors"].as_array().unwrap();
+    assert_eq!(errors.len(), checks.len());
+    assert!(errors.iter().all(|error| !error["message"].to_string().contains("changeme")));
+}
+
+#[test]
+fn a_misspelt_name_fails_with_its_correction() {
+    let cases = [
+        ("{ful/pod/web: absent}", "full"),
+        (r#""pods('defualt').size() == 0""#, "default"),
+        (r#""exits('defualt').size() == 0""#, "default"),
+        (r#""events('full', 'FailedCraete').size() == 0""#, "FailedCreate"),
+        (r#""events('full', 'FailedCraete').size() > 0""#, "FailedCreate"),
+        (r#""events('full', 'CreateFailed').size() == 0""#, "FailedCreate"),
+        (r#""events('default', 'CrashLoopBackOff').size() == 0""#, "BackOff"),
+        (r#""!events('default').exists(e, e.reason == 'Unhelthy')""#, "Unhealthy"),
+        (r#""events('default').all(e, e.type != 'warning')""#, "Warning"),
+        (r#""exits('default').all(e, e.reason != 'OomKilled')""#, "OOMKilled"),
+        (
+            "{pod/crash: {'status.containerStatuses[0].state.terminated.reason': '!= Eror'}}",
+            "Error",
+        ),
+        ("{full/resourcequota/none: {status.used.request.cpu: absent}}", "requests.cpu"),
+        ("{secret/s: {data.lnog: absent}}", "long"),
+        (r#""pods('default').all(p, !('ap' in p.labels))""#, "app"),
+        (r#""!has(get('Secret', 'default', 's').data.Long)""#, "long"),
+        (r#""pods('default', 'app=wbe').size() == 0""#, "web"),
+        ("{deployment/wbe: absent}", "web"),
+    ];
+
+    let (code, report) = report(&with_checks(&cases.map(|(check, _)| check)), "");
+    let errors = report["errors"].as_array().unwrap();
+    assert_eq!(code, 1);
+    for (second, (check, meant)) in (10..).zip(cases) {
+        let is_own =
+            |error: &&Value| error["name"].as_str().unwrap().starts_with(&format!("0:{second}"));
+        let message = &errors.iter().find(is_own).expect(check)["message"];
+        assert!(message.as_str().unwrap().contains(&format!("`{meant}`")), "{check}: {message}");
+    }
 }
 
 #[test]
@@ -115,6 +154,10 @@ fn a_correct_check_passes_even_when_strict() {
         r#""!pods('default', 'app=old').exists(p, p.ready)""#,
         r#""nodes().all(n, pods('default', 'app=web').filter(p, p.node == n.name).all(p, p.ready))""#,
         r#""!events('default', 'Killing').exists(e, e.reason == 'Other')""#,
+        r#""events('default', 'FailedKillPod').size() + events('default', 'BackupFailed').size() == 0""#,
+        r#""exits('default').all(e, e.reason != 'OOMKilled')""#,
+        "{full/resourcequota/none: {status.used.requests.cpu: absent}, node/node-4: absent}",
+        "{deployment/web: {status.unavailableReplicas: absent, metadata.labels.tier: absent}}",
     ];
 
     let (code, output) = run(&with_checks(&checks), "--strict");
@@ -123,10 +166,14 @@ fn a_correct_check_passes_even_when_strict() {
 
 #[slow]
 #[test]
-fn a_doubt_is_reported_once_and_fails_a_strict_run() {
-    let text = with_checks(&["{pod/crash: '!= CrashLoopBackoff'}"]);
-    let (code, report) = report(&text, "--strict");
-    assert_eq!((code, report["warnings"].as_array().unwrap().len()), (1, 1), "{report}");
+fn a_deleted_namespace_is_no_typo() {
+    let spec = "duration: 35s
+  timeline:
+  - {at: 1s, run: [kubectl delete namespace full]}
+  - {at: 30s, check: {namespace/full: absent, full/deployment/blocked: absent}}";
+
+    let (code, output) = run(&with_spec(spec), "--strict");
+    assert_eq!(code, 0, "{output}");
 }
 
 #[slow]
@@ -198,6 +245,7 @@ fn lint_applies_the_rule_to_goals() {
         ("{secret/s: {data.pw: '!= Y2hhbmdlbWU='}}", 0),
         (r#""(pods('default', 'app=web').all(p, p.ready))""#, 1),
         (r#""pods('default', 'app=web').exists(p, p.phase == 'Runing')""#, 1),
+        (r#""events('default', 'FailedCraete').size() == 0""#, 1),
     ] {
         assert_eq!(warnings(goal), expected, "{goal}");
     }

@@ -300,10 +300,10 @@ fn a_text_that_nobody_could_read_is_refused() {
 
 #[slow]
 #[test]
-fn a_repair_that_the_cluster_refuses_is_a_warning() {
+fn a_repair_that_the_cluster_refuses_is_an_error() {
     let spec = "duration: 2m\n  timeline: [{at: 1s, break: wrong-port, for: 10s}, {at: 5s, break: quorum-lost}]";
-    let (_, last) = report(&experiment(spec), "");
-    assert!(last["warnings"].to_string().contains("repair"), "{last}");
+    let (code, last) = report(&experiment(spec), "");
+    assert_eq!((code, last["errors"].as_array().unwrap().len()), (1, 1), "{last}");
 }
 
 #[test]

@@ -10,6 +10,7 @@ mod command;
 mod comparisons;
 mod doubtful_checks;
 mod experiments;
+mod false_passes;
 mod judge;
 mod live_edits;
 mod one_engine;

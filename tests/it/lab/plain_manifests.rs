@@ -26,9 +26,12 @@ fn folder_of(files: &[(&str, &str)]) -> tempfile::TempDir {
 
 fn problems(folder: &Path, path: &str) -> Vec<Value> {
     let (code, output) = podlab(folder, &format!("run {path} -o json"));
-    assert_eq!(code, 0, "{output}");
     let last: Value = output.lines().rfind(|line| line.starts_with('{')).unwrap().parse().unwrap();
-    last["problems"].as_array().unwrap().clone()
+
+    // In these tests, every problem keeps a Pod from becoming ready.
+    let problems = last["problems"].as_array().unwrap().clone();
+    assert_eq!(code, i32::from(!problems.is_empty()), "{output}");
+    problems
 }
 
 #[slow]
@@ -116,18 +119,13 @@ fn variants_without_a_timeline_compare_the_final_states() {
 
 #[slow]
 #[test]
-fn a_variant_that_the_api_server_refuses_fails_a_strict_run() {
+fn a_variant_that_the_api_server_refuses_fails_the_run() {
     let spec = "duration: 6s
   variants: [{name: odd, patches: [{kind: Deployment, metadata: {name: web}, spec: {replicas: -1}}]}]";
     let folder = folder_of(&[("day.yaml", &super::experiments::experiment(spec))]);
 
     for command in ["run", "test"] {
         let (code, output) = podlab(folder.path(), &format!("{command} day.yaml"));
-        assert!(code == 0 && output.contains("spec.replicas"), "{output}");
-        assert_eq!(
-            podlab(folder.path(), &format!("{command} day.yaml --strict")).0,
-            1,
-            "{command}"
-        );
+        assert!(code == 1 && output.contains("spec.replicas"), "{output}");
     }
 }

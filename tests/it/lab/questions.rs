@@ -23,7 +23,7 @@ fn a_missed_check_shows_the_values_that_it_saw() {
         "false at 0:05",
         ".size()`: 1",
         "`p.ready`: 1 of 1",
-        "an empty list",
+        "`web`",
         "2 of 3",
     ];
     tells(&experiment(spec), 1, &phrases);

@@ -58,11 +58,11 @@ fn with(mut manifests: Vec<String>, more: &[&str]) -> Vec<String> {
 
 #[slow]
 #[test]
-fn the_programs_own_behaviour_is_unknown_and_changes_no_verdict() {
+fn the_programs_own_behaviour_is_unknown_and_meets_no_expectation() {
     for (failure, kind) in [("traffic-spike", "load"), ("cpu-throttled", "cpu")] {
         let spec = format!("timeline: [{{at: 1s, break: {failure}, expect: {{requestsLost: 0}}}}]");
         let report = Report::of_run(&spec, &app(""));
-        assert!(report.code == 0 && report.assumes(kind), "{}", report.text);
+        assert!(report.code == 1 && report.assumes(kind), "{}", report.text);
         assert!(!report.result().contains("succeeded"), "{}", report.text);
     }
 
@@ -235,7 +235,7 @@ fn only_an_address_that_does_not_resolve_gets_a_warning() {
         let manifests = app(&format!(", env: [{{name: {name}, value: '{value}'}}]"));
         let report = Report::of_run("duration: 2s\n  expect: {requestsLost: 0}", &manifests);
         assert_eq!(report.json["warnings"].as_array().unwrap().len(), warnings, "{name}={value}");
-        assert_eq!(report.code, 0);
+        assert_eq!(report.code == 0, warnings == 0, "{name}={value}");
     }
 }
 

@@ -44,7 +44,7 @@ fn nothing_is_told_that_a_later_failure_has_prevented() {
 #[test]
 fn a_command_is_shown_with_its_output_whether_or_not_it_fails_or_has_an_expectation() {
     tells(&case("expect-hides-output"), 1, &["0:30", "/data/f hi", "0:50", "2 of 3 expectations"]);
-    tells(&case("file-check-is-mangled"), 0, &["gets SIGKILL", "exit code 2"]);
+    tells(&case("file-check-is-mangled"), 1, &["gets SIGKILL", "exit code 2"]);
     assert!(run(&case("file-check-is-mangled"), "").1.contains("directory\n        /data/f\n"));
     tells(&case("logs-f-is-empty"), 0, &["Z started", "Z got SIGTERM", "Z cleanup done"]);
 }
@@ -63,7 +63,7 @@ fn every_line_of_a_script_counts_and_not_only_the_last() {
 fn the_lines_of_a_script_share_their_variables_and_their_last_exit_code() {
     let spec =
         "duration: 6s\n  timeline: [{at: 1s, run: ['n=7', 'printf $n; false', 'echo was $?']}]";
-    tells(&experiment(spec), 0, &["false 7 It fails with exit code 1.", "was 1"]);
+    tells(&experiment(spec), 1, &["false 7 It fails with exit code 1.", "was 1"]);
 }
 
 #[slow]

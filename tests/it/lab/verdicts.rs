@@ -211,14 +211,9 @@ fn a_request_that_is_copied_from_a_limit_is_named_and_gets_a_suggestion() {
 #[slow]
 #[test]
 fn a_true_result_that_may_not_be_what_was_meant_fails_only_when_strict() {
-    for spec in [
-        "duration: 90s\n  timeline: [{at: 5s, break: node-down, target: site}]",
-        r#"timeline: [{at: 1s, check: "pods('shpo', 'app=site').size() == 0"}]"#,
-        r#"timeline: [{at: 1s, run: [kubectl scale deployment stie --replicas=0]}, {at: 5s, check: "true"}]"#,
-    ] {
-        let text = beside_site(spec, &[]);
-        assert_eq!([run(&text, "").0, run(&text, "--strict").0], [0, 1], "{spec}");
-    }
+    let text =
+        beside_site("duration: 90s\n  timeline: [{at: 5s, break: node-down, target: site}]", &[]);
+    assert_eq!([run(&text, "").0, run(&text, "--strict").0], [0, 1]);
 }
 
 #[slow]

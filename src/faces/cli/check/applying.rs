@@ -5,13 +5,11 @@ use podlab_app::plain::why::blocks;
 use podlab_app::why::{Reader, slip_note};
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::{Overwritten, Slip};
-use podlab_import::as_written::{Preparation, Way, is_custom_kind};
+use podlab_import::as_written::{Preparation, Way};
 
 use super::item::{Item, Limits, Severity, Status};
-use crate::applied_folder::{Applied, AppliedFolder};
+use crate::applied_folder::{Applied, AppliedFolder, NO_SUCH_KIND, is_success};
 
-/// kubectl's words for a kind that the API server does not have.
-const NO_SUCH_KIND: &str = "no matches for kind ";
 /// Such a warning names a limit of podlab. A real server would not send it.
 const OWN_WARNING: &str = "Warning: podlab:";
 const NEEDS_INTERNET: &str =
@@ -112,8 +110,8 @@ fn command(
     let command = applied.source.command();
     let Some(output) = &applied.error else { return Item::new(command, Status::Passed) };
 
-    limits.unknown_kinds.extend(output.lines().filter_map(custom_kind_in));
-    let errors = Vec::from_iter(output.lines().filter(|line| is_error(line)));
+    limits.unknown_kinds.extend(applied.skipped_kinds());
+    let errors = applied.errors();
     if errors.is_empty() {
         let status = if output.lines().any(is_success) { Status::Passed } else { Status::LeftOut };
         return Item::new(command, status);
@@ -151,22 +149,4 @@ fn command(
         .at(applied.slips.iter().map(|it| &it.finding))
         .saying(errors.into_iter().map(str::to_owned))
         .saying(notes(folder, &applied.slips, locale))
-}
-
-fn is_success(line: &str) -> bool {
-    [" created", " unchanged", " configured"].iter().any(|end| line.ends_with(end))
-}
-
-fn is_error(line: &str) -> bool {
-    let remarks = ["Warning:", "# Warning:", "ensure CRDs are installed first", "Release \""];
-    let is_remark = line.is_empty() || remarks.iter().any(|start| line.starts_with(start));
-    !is_remark && !is_success(line) && custom_kind_in(line).is_none()
-}
-
-/// The kind that a line of kubectl misses, if an operator may define it.
-fn custom_kind_in(line: &str) -> Option<String> {
-    let (_, rest) = line.split_once(NO_SUCH_KIND)?;
-    let quoted: Vec<&str> = rest.split('"').collect();
-    let (kind, version) = (*quoted.get(1)?, *quoted.get(3)?);
-    is_custom_kind(kind, version).then(|| format!("{kind} ({version})"))
 }

@@ -22,7 +22,7 @@ use podlab_scenario::{Language, Run};
 use super::NOT_MET;
 use super::applied_folder::AppliedFolder;
 use super::args::Format;
-use super::failure::{Failure, warn};
+use super::failure::Failure;
 use super::repository::Repository;
 use item::{Item, Limits, Outcome, Section, Severity, Status, Step, Tally};
 use report::Report;
@@ -54,8 +54,7 @@ pub(super) fn check(
     language: Option<Language>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let repository = Repository::open(&args.folder)?;
-    repository.broken_links.iter().for_each(warn);
+    let repository = Repository::open_readable(&args.folder, None)?;
     let ways = repository.named(&args.way)?.map_or(repository.ways.all, |way| vec![way]);
     let locale = Locale::new(language.unwrap_or(Language::English));
     let mut limits = Limits::default();

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use podlab_app::lab::lines::Line;
 use podlab_app::lab::report::Report;
-use podlab_app::lab::results::{self, Summary};
+use podlab_app::lab::results::{self, CaseText, Summary};
 use podlab_app::lab::words::{self, whole_seconds};
 use podlab_app::lab::{harms, standing, variants};
 use podlab_app::locale::Locale;
@@ -12,13 +12,15 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::recording::{self, LaneId, Period, Phase, Recording, State, Subject, tell};
 use podlab_lab::variants::{Column, Variants};
 use podlab_lab::{
-    Account, Assumption, Effect, Figure, Harm, HarmKind, Item, Outcome, Programme, Verdict,
+    Account, Assumption, CaseKind, Effect, Figure, Harm, HarmKind, Item, Outcome, Programme,
+    RunStatus, RunVerdict, Verdict,
 };
 use podlab_scenario::failure::Plan;
 use podlab_scenario::schedule::Deed;
 
 /// The last line of `podlab run`.
-pub(super) fn programme(programme: &Programme, is_solved: bool, locale: &Locale) -> Value {
+pub(super) fn programme(run: &RunVerdict<'_>, locale: &Locale) -> Value {
+    let programme = run.played;
     let (recording, zero) = (programme.recording(), programme.started_at);
     let requests = recording.requests_in(recording.period());
     let failures = programme.items.iter().filter(|item| item.is_failure());
@@ -26,9 +28,21 @@ pub(super) fn programme(programme: &Programme, is_solved: bool, locale: &Locale)
         json!({"atSeconds": it.started_at.since(zero).as_secs(), "command": it.line, "output": it.output, "exitCode": it.exit_code})
     });
 
+    let (mut warnings, mut errors) = (Vec::new(), Vec::new());
+    for case in &run.cases {
+        let CaseText { name, detail } = CaseText::of(locale, programme, case);
+        if matches!(case.kind, CaseKind::Warning(_)) {
+            warnings.push(detail);
+        } else if run.status_of(case) != RunStatus::Passed {
+            errors.push(json!({"name": name, "message": detail}));
+        }
+    }
+
     json!({
         "at": recording.until.as_micros(),
-        "solved": is_solved,
+        "solved": run.status() == RunStatus::Passed,
+        "errors": errors,
+        "warnings": warnings,
         "goals": 0,
         "reached": 0,
         "failures": Value::from_iter(failures.map(|it| item(programme, it, locale))),
@@ -65,7 +79,7 @@ pub(super) fn column(
             let fields = json!({"atSeconds": it.cue.at.as_secs(), "error": it.error().map(ToString::to_string)});
             costs(it.account(), fields, it.verdicts())
         });
-        let is_met = run.verdicts().iter().all(Verdict::is_met) && run.items.iter().all(|it| it.error().is_none());
+        let is_met = RunVerdict::of(run, None).status() == RunStatus::Passed;
         let total = costs(run.whole.as_ref(), json!({}), run.verdicts_of_whole());
         json!({"met": is_met, "entries": Value::from_iter(entries), "total": total})
     });

@@ -6,21 +6,23 @@ use std::sync::Arc;
 
 use podlab_app::lab::report::Sentence;
 use podlab_app::lab::report_file::{self, junit};
-use podlab_app::lab::results::{self, Summary};
+use podlab_app::lab::results::{self, CaseText, Summary};
 use podlab_app::lab::sections::{self, Entry, Section};
 use podlab_app::lab::variants::Rows;
-use podlab_app::lab::{assumptions, closing, overview, variants};
+use podlab_app::lab::{assumptions, closing, overview, variants, verdict};
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
 use podlab_lab::variants::Variants;
-use podlab_lab::{Item, Programme, Series, Verdict, suggestions};
+use podlab_lab::{
+    Case, CaseKind, Item, Mishap, Programme, RunStatus, RunVerdict, Series, Warning, suggestions,
+};
 use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::test::{Check, Report, check_lint};
-use podlab_scenario::{Language, Run, Scenario, lint, run};
+use podlab_scenario::{Finding, Language, Run, Scenario, lint, run};
 use podlab_session::quoted;
 
 use super::page::Page;
@@ -37,7 +39,7 @@ use crate::runnable::Runnable;
 use crate::timeline::Timeline;
 use crate::{BAD_INPUT, NOT_MET};
 
-/// Plays the timeline. Returns 1 if an expectation is missed, and 2 if a failure could not happen.
+/// Plays the timeline. Returns 1 if the run fails, and 2 if a failure could not happen.
 pub(crate) fn run(
     args: &args::Run,
     runnable: &Runnable,
@@ -51,9 +53,8 @@ pub(crate) fn run(
     for finding in lint::before_run(scenario) {
         if finding.path.starts_with("spec.variants") {
             return Err(Failure::input(as_load_error(finding)));
-        } else if finding.path.contains("timeline") {
-            // Lines that race each other would otherwise look like a result.
-            warnings.push(finding.message.clone());
+        } else if let Some(warning) = lint_warning(&finding) {
+            warnings.push(warning);
             warn(as_load_error(finding));
         }
     }
@@ -96,14 +97,13 @@ pub(crate) fn run(
     }
     let compared = compare(args, &programme, &start, locale)?;
 
-    warnings.extend(results::warnings(locale, &programme).into_iter().map(|warning| warning.text));
-    warnings.extend(compared.iter().flat_map(|all| variants::refusals(locale, &programme, all)));
-    let mut code = exit_code(&programme);
-    let mut conclusion = results::conclusion(locale, &programme);
-    if code == 0 && args.strict && !warnings.is_empty() {
-        code = NOT_MET;
-        conclusion = Some(Sentence::new(locale.text("experiment-strict-failed"), Meaning::Bad));
+    let mut verdict = RunVerdict::of(&programme, compared.as_ref());
+    verdict.is_strict = args.strict;
+    verdict.add(warnings);
+    if runnable.is_of_manifests {
+        verdict.require_ready_pods(run.cluster());
     }
+    let conclusion = verdict::conclusion(locale, &verdict);
 
     if is_text {
         write_variants(args, &programme, compared.as_ref(), page)?;
@@ -118,15 +118,9 @@ pub(crate) fn run(
         page.sentences("", &sentences)?;
         page.sentences("", conclusion.as_slice())?;
     } else {
-        let mut fields = document::programme(&programme, code == 0, locale);
-        fields["warnings"] = warnings.clone().into();
-        fields["assumed"] = [
-            runnable.notes.clone(),
-            runnable.skipped.clone(),
-            assumptions::sentences(locale, &start),
-        ]
-        .concat()
-        .into();
+        let mut fields = document::programme(&verdict, locale);
+        fields["assumed"] =
+            [runnable.notes.clone(), assumptions::sentences(locale, &start)].concat().into();
         if programme.items.is_empty() {
             fields["problems"] = problems.iter().map(Problem::to_json).collect();
         }
@@ -140,7 +134,7 @@ pub(crate) fn run(
 
     for report in reports {
         if report.is_junit {
-            report.write(&junit::of(locale, &programme, &warnings, args.strict))?;
+            report.write(&junit::of(locale, &verdict))?;
         } else {
             let mut html =
                 report_file::of_experiment(locale, &programme, &start, compared.as_ref());
@@ -153,7 +147,17 @@ pub(crate) fn run(
             page.say("", Meaning::Muted, &text)?;
         }
     }
-    Ok(code)
+    Ok(match verdict.status() {
+        RunStatus::Passed => 0,
+        RunStatus::Failed => NOT_MET,
+        RunStatus::Invalid => BAD_INPUT,
+    })
+}
+
+/// Lines of a timeline that race each other would otherwise look like a result.
+fn lint_warning(finding: &Finding) -> Option<CaseKind> {
+    let warning = CaseKind::Warning(Warning::Lint(finding.message.clone()));
+    finding.path.contains("timeline").then_some(warning)
 }
 
 /// With one entry, the table would only repeat its headline. An entry that has not begun has none.
@@ -240,20 +244,6 @@ fn write_variants(
 fn place(args: &args::Run) -> String {
     let seed = if args.seed == 1 { String::new() } else { format!(" --seed {}", args.seed) };
     format!("{}{seed}", quoted(&args.scenario))
-}
-
-fn failures(programme: &Programme) -> impl Iterator<Item = &Item> {
-    programme.items.iter().filter(|item| item.is_failure())
-}
-
-fn exit_code(programme: &Programme) -> u8 {
-    if programme.items.iter().any(|item| item.error().is_some()) {
-        BAD_INPUT
-    } else if programme.verdicts().iter().all(Verdict::is_met) {
-        0
-    } else {
-        NOT_MET
-    }
 }
 
 fn write_cluster(
@@ -495,20 +485,22 @@ fn aligned(rows: &[Vec<String>]) -> Vec<String> {
     rows.iter().map(line).collect()
 }
 
-/// The checks of `podlab test`: each failure happens, and meets its expectations.
-pub(crate) fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
+/// The checks of `podlab test`: the verdict of `podlab run`, for each entry and for the whole run.
+pub(crate) fn test(scenario: &Arc<Scenario>, seed: u64, is_strict: bool) -> Report {
     let mut checks = vec![Check { name: "lint".to_owned(), outcome: check_lint(scenario) }];
-    match Run::open(Arc::clone(scenario), seed).map(Programme::finished) {
-        Ok(programme) => {
-            let locale = Locale::new(Language::English);
-            checks.extend(failures(&programme).map(|item| check(&programme, item, &locale)));
-            for verdict in programme.verdicts_of_whole() {
-                let detail = results::verdict_sentence(&locale, &verdict).text;
-                checks.push(Check {
-                    name: "the whole run".to_owned(),
-                    outcome: if verdict.is_met() { Ok(detail) } else { Err(detail) },
-                });
-            }
+    match run::settled(scenario, seed) {
+        Ok(start) => {
+            let played = Programme::finished(run::delayed(scenario, &start, SimDuration::ZERO));
+            let variants = (!ScenarioSpec::of(scenario).variants.is_empty()).then(|| {
+                let mut variants = Variants::new(&played, &start, Vec::new());
+                variants.set_up();
+                variants
+            });
+
+            let mut verdict = RunVerdict::of(&played, variants.as_ref());
+            verdict.is_strict = is_strict;
+            verdict.add(lint::before_run(scenario).iter().filter_map(lint_warning));
+            checks.extend(checks_of(&verdict));
         }
         Err(error) => {
             checks.push(Check { name: "start".to_owned(), outcome: Err(error.to_string()) })
@@ -517,13 +509,40 @@ pub(crate) fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
     Report { scenario: scenario.name().to_owned(), checks }
 }
 
-fn check(programme: &Programme, item: &Item, locale: &Locale) -> Check {
-    let report = results::report(locale, programme, item);
-    let sentences = report.result.into_iter().chain(report.verdicts);
-    let detail = Vec::from_iter(sentences.map(|it| it.text)).join(" ");
-    let has_passed = item.error().is_none() && item.verdicts().iter().all(Verdict::is_met);
-    Check {
-        name: format!("{} {}", results::clock(item), Summary::of(locale, item).name),
+fn checks_of(verdict: &RunVerdict<'_>) -> Vec<Check> {
+    let (locale, played) = (&Locale::new(Language::English), verdict.played);
+    let has_passed = |case: &Case<'_>| verdict.status_of(case) == RunStatus::Passed;
+    let is_warning = |case: &&Case<'_>| matches!(case.kind, CaseKind::Warning(_));
+    let check = |name: String, has_passed: bool, detail: String| Check {
+        name,
         outcome: if has_passed { Ok(detail) } else { Err(detail) },
+    };
+
+    let mut checks = Vec::new();
+    for item in &played.items {
+        let is_own = |case: &&Case<'_>| case.item.is_some_and(|own| std::ptr::eq(own, item));
+        let mut cases = verdict.cases.iter().filter(is_own).filter(|case| !is_warning(case));
+        let is_good = cases.all(has_passed);
+        if item.is_failure() || !is_good {
+            let report = results::report(locale, played, item);
+            let sentences = report.result.into_iter().chain(report.verdicts);
+            let detail = Vec::from_iter(sentences.map(|sentence| sentence.text)).join(" ");
+            let name = format!("{} {}", results::clock(item), Summary::of(locale, item).name);
+            checks.push(check(name, is_good, detail));
+        }
     }
+
+    for case in &verdict.cases {
+        let name = match case.kind {
+            CaseKind::Warning(_) if verdict.is_strict => "strict",
+            CaseKind::Mishap(Mishap::VariantRefused { .. }) => "variants",
+            CaseKind::Expectation(_) | CaseKind::Mishap(_) if case.item.is_none() => {
+                "the whole run"
+            }
+            _ => continue,
+        };
+        let detail = CaseText::of(locale, played, case).detail;
+        checks.push(check(name.to_owned(), has_passed(case), detail));
+    }
+    checks
 }

@@ -22,6 +22,7 @@ use podlab_app::lab::{report_file, words};
 use podlab_app::locale::{Locale, LocaleExt};
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
+use podlab_engine::SortedSet;
 use podlab_lab::{Secrets, production, variant};
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{Need, Plan, PlanError, Survey};
@@ -317,7 +318,6 @@ impl Stage {
 
         let locale = &Locale::new(language);
         let repository = Repository::open(path)?;
-        repository.skipped().for_each(warn);
         let way = repository.choose(&args.way, locale)?;
         let was_asked = args.way.is_empty() && repository.ways.all.len() > 1;
         let ways = if was_asked { vec![way.name.clone()] } else { args.way.clone() };
@@ -325,13 +325,21 @@ impl Stage {
         // Choosing the way may ask a question, so the progress begins only here.
         let _progress = out.progress(Doing::Simulating(language))?;
         let folder = AppliedFolder::apply(&way, args.seed)?;
-        for refused in &folder.applied {
-            let Some(error) = &refused.error else { continue };
-            let last_line = error.trim_end().lines().next_back().unwrap_or_default();
-            let reason = Secrets::of(folder.run.cluster()).hide(last_line);
-            warn(format!("`{}` failed: {reason}", refused.source.command()));
+        let secrets = Secrets::of(folder.run.cluster());
+        for applied in &folder.applied {
+            let (command, errors) = (applied.source.command(), applied.errors());
+            if !errors.is_empty() {
+                return Err(Failure::input(format!(
+                    "`{command}` failed: {}\nRun `podlab check {}` to see why.",
+                    secrets.hide(&errors.join("\n")),
+                    quoted(&path.to_string_lossy())
+                )));
+            }
+            for kind in SortedSet::from_iter(applied.skipped_kinds()) {
+                warn(format!("`{command}` skipped {kind}, which no file defines"));
+            }
         }
-        if folder.applied.iter().any(|it| it.error.is_some()) || !folder.problems().is_empty() {
+        if !folder.problems().is_empty() {
             let path = path.display();
             warn(format!(
                 "part of {path} is unhealthy before any failure is injected; run `podlab check \

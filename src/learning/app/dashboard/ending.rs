@@ -9,7 +9,7 @@ use crate::lab::report::Sentence;
 use crate::lab::results::{self, Summary};
 use crate::lab::table::Table;
 use crate::lab::variants::{self, Compared};
-use crate::lab::{draft, words};
+use crate::lab::{self, draft, words};
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 
@@ -63,9 +63,11 @@ impl Ending {
         let verdict = verdict(scene, played);
         let mut notes = results::ending(locale, played);
         notes.retain(|note| note.meaning != Meaning::Good && !verdict.contains(note));
-        for item in played.items.iter().filter(|item| item.checked().is_some_and(|own| !own.holds))
-        {
-            notes.extend(results::report(locale, played, item).result);
+        for item in played.items.iter().filter(|item| item.has_passed() == Some(false)) {
+            if item.checked().is_some() {
+                notes.extend(results::report(locale, played, item).result);
+            }
+            notes.extend(item.mishaps().iter().map(|mishap| lab::verdict::mishap(locale, mishap)));
         }
 
         let last_run = view.lab.draft.last_run.as_deref().map(|before| {
@@ -120,13 +122,13 @@ impl StepResult {
             None => counts.reduce(|all, own| all + own).map(words::count).unwrap_or_default(),
         };
 
-        let verdicts = rows.iter().flat_map(|row| row.item.verdicts());
+        let passes = rows.iter().filter_map(|row| row.item.has_passed());
         Self {
             index: first.index,
             label: first.number.map(|number| format!("#{number}")).unwrap_or_default(),
             title: first.title(scene),
             result: scene.printable(&results.join("; ")),
-            is_met: verdicts.map(|verdict| verdict.is_met()).reduce(|all, own| all && own),
+            is_met: passes.reduce(|all, own| all && own),
             failed,
         }
     }
@@ -140,7 +142,8 @@ fn in_one_line(output: &[String]) -> String {
 /// The result of a whole timeline.
 pub(crate) fn verdict(scene: &Scene<'_>, played: &Programme) -> Vec<Sentence> {
     let context = &scene.context;
-    let mut sentences = results::headline(context.locale, played);
+    let mut sentences =
+        results::headline(context.locale, &scene.active.view.dashboard.fixes.verdict(played));
     if scene.steps().any(|step| Some(step.at) < played.ends_at()) {
         sentences.push(Sentence::new(context.text("playback-disturbed"), Meaning::Warning));
     }

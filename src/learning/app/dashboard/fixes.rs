@@ -1,5 +1,6 @@
 //! The key `9`, which applies the best tested fix, and the variants of an experiment.
 
+use podlab_lab::RunVerdict;
 use podlab_lab::variants::Variants;
 use podlab_lab::{Comparison, Conclusion, Programme};
 use podlab_scenario::narration;
@@ -14,6 +15,7 @@ use crate::background::{Task, Work};
 use crate::lab::report::Sentence;
 use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
 use crate::lab::variants::{self, Compared, Rows};
+use crate::lab::verdict;
 use crate::lab::{fix_tests, results, words};
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
@@ -85,6 +87,10 @@ impl Fixes {
             1 => VariantRuns::Done(variants),
             _ => VariantRuns::Running(Task::start(variants)),
         };
+    }
+
+    pub(crate) fn verdict<'p>(&self, played: &'p Programme) -> RunVerdict<'p> {
+        RunVerdict::of(played, self.variants())
     }
 
     pub(crate) fn variants(&self) -> Option<&Variants> {
@@ -194,7 +200,8 @@ pub fn hint(scene: &Scene<'_>) -> Option<(String, Meaning)> {
         return Some((text, Meaning::Accent));
     }
 
-    let verdict = results::conclusion(context.locale, timeline).filter(|_| timeline.is_over());
+    let run = timeline.is_over().then(|| scene.active.view.dashboard.fixes.verdict(timeline));
+    let verdict = run.and_then(|run| verdict::conclusion(context.locale, &run));
     let last_run = scene.active.view.lab.draft.last_run.as_deref().filter(|_| timeline.is_over());
     if let Some(text) = last_run.and_then(|last| beside_last_run(context.locale, timeline, last)) {
         return Some((text, verdict.map_or(Meaning::Accent, |verdict| verdict.meaning)));

@@ -10,6 +10,7 @@ use podlab_scenario::schedule::Deed;
 use podlab_scenario::{fault_syntax, narration};
 
 use super::scene::Scene;
+use crate::lab;
 use crate::lab::report::Sentence;
 use crate::lab::{headline, playback, results, runs, words};
 use crate::locale::{LocaleExt, minutes_and_seconds};
@@ -132,7 +133,7 @@ impl<'a> History<'a> {
             .step()
             .filter(|step| step.is_repair() && latest.standing != Standing::Refused)
             .and_then(|step| begun().rfind(|row| row.item.repaired_at() == Some(step.at)));
-        let has_failed = latest.item.verdicts().iter().any(|verdict| !verdict.is_met());
+        let has_failed = latest.item.has_passed() == Some(false);
         let acted = || begun().rfind(|row| !row.item.only_looks()).filter(|_| !has_failed);
         repaired.or_else(acted).or(Some(latest))
     }
@@ -263,14 +264,14 @@ impl HistoryRow<'_> {
             .account()
             .filter(|_| !self.item.is_unattributed)
             .map(|account| &account.outcome);
-        let verdicts = self.item.verdicts();
+        let has_passed = self.item.has_passed().filter(|_| self.item.is_over());
         match self.standing {
             Standing::Coming => say("history-coming", Meaning::Muted),
             Standing::Refused => say("history-refused", Meaning::Bad),
             // Its setup can be repaired, but the failure itself has not been injected.
             Standing::Active if self.item.error().is_some() => say("history-refused", Meaning::Bad),
             Standing::Active if self.item.is_preparing() => say("history-running", Meaning::Busy),
-            _ if self.item.is_over() && verdicts.iter().any(|verdict| !verdict.is_met()) => {
+            _ if has_passed == Some(false) || !self.item.mishaps().is_empty() => {
                 let id =
                     if self.is_disturbed(scene) { "history-disturbed" } else { "history-unmet" };
                 say(id, Meaning::Bad)
@@ -281,7 +282,7 @@ impl HistoryRow<'_> {
                 say("dashboard-lane-data-lost", Meaning::Bad)
             }
             Standing::Settling => say("history-settling", Meaning::Muted),
-            _ if !verdicts.is_empty() && self.item.is_over() => say("history-met", Meaning::Good),
+            _ if has_passed == Some(true) => say("history-met", Meaning::Good),
             Standing::Repaired => say("history-repaired", Meaning::Good),
             Standing::Finished => say("history-finished", Meaning::Muted),
         }
@@ -362,8 +363,9 @@ impl HistoryRow<'_> {
             let mut verdicts = item.verdicts();
             verdicts.retain(|verdict| !is_narrated || !verdict.is_met());
             sentences
-                .extend(verdicts.iter().map(|verdict| results::verdict_sentence(locale, verdict)));
+                .extend(verdicts.iter().map(|verdict| lab::verdict::sentence(locale, verdict)));
         }
+        sentences.extend(item.mishaps().iter().map(|mishap| lab::verdict::mishap(locale, mishap)));
         if item.is_over() && !item.verdicts().is_empty() && self.is_disturbed(scene) {
             sentences.push(Sentence::new(locale.text("playback-disturbed"), Meaning::Warning));
         }

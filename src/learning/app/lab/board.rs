@@ -10,7 +10,7 @@ use podlab_session::Session;
 
 use super::pane::{LabBlock, Offer, Pane, RowLook};
 use super::report::{self, Report, Sentence};
-use super::{results, words};
+use super::words;
 use crate::context::Context;
 use crate::locale::{Locale, LocaleExt};
 use crate::state::active_session::ActiveSession;
@@ -174,7 +174,7 @@ fn account(
     first_index: usize,
 ) -> Vec<LabBlock> {
     let mut report = Report::new(context.locale, Some(&tried.plan), &tried.account);
-    let verdicts = tried.verdicts.iter().map(|it| results::verdict_sentence(context.locale, it));
+    let verdicts = tried.verdicts.iter().map(|it| super::verdict::sentence(context.locale, it));
     report.verdicts = verdicts.collect();
 
     let mut blocks = LabBlock::of_report(context, session, report, first_index);
@@ -279,7 +279,7 @@ fn reason(locale: &Locale, verdict: &Verdict) -> String {
         (Figure::Amount(limit), Ok(Figure::Amount(amount))) if locale.has(&id) => {
             locale.with(&id, &[("amount", amount.into()), ("limit", limit.into())])
         }
-        _ => results::verdict_sentence(locale, verdict).text,
+        _ => super::verdict::sentence(locale, verdict).text,
     }
 }
 

@@ -1,7 +1,7 @@
 //! What the view Requests shows of a recording: all its lanes, and at the end of a timeline its table.
 
 use podlab_lab::recording::{Period, Recording};
-use podlab_lab::{Account, Programme};
+use podlab_lab::{Account, Programme, RunVerdict};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -107,13 +107,14 @@ impl Lanes {
         });
 
         // In a terminal, this view may cover the story that has the warning.
-        let mut headline = results::headline(locale, programme);
+        let fixes = context.active.map(|active| &active.view.dashboard.fixes);
+        let verdict = RunVerdict::of(programme, fixes.and_then(|fixes| fixes.variants()));
+        let mut headline = results::headline(locale, &verdict);
         if !context.is_on_page() && context.active.is_some_and(|it| may_be_luck(it, programme)) {
             headline.push(Sentence::new(context.text("experiment-is-one-run"), Meaning::Muted));
         }
 
         let mut ending = results::ending(locale, programme);
-        let fixes = context.active.map(|active| &active.view.dashboard.fixes);
         let compared = fixes.and_then(|fixes| fixes.compared(locale, programme));
         let Compared { table: variants, notes, listing } = compared.unwrap_or_default();
         ending.extend(notes);

@@ -6,6 +6,7 @@
 //! | [`time_chart`] | the lanes of a recording on one time axis |
 //! | [`report`] [`headline`] `deletion` [`chart`] | an account in full and in brief, and a comparison of fixes |
 //! | [`overview`] [`sections`] [`results`] [`standing`] | an experiment in words: its cluster, its course, what each entry has cost, and its end |
+//! | [`verdict`] | whether a run has passed, and why not |
 //! | [`table`] [`closing`] [`variants`] | tables: what the entries have cost, and the same in other set-ups |
 //! | [`report_file`] | all that as one HTML file, or as JUnit |
 //! | [`state`] | follows the open session, skips ahead, and starts the lab's scripts |
@@ -51,4 +52,5 @@ pub mod table;
 pub mod time_chart;
 pub mod typed;
 pub mod variants;
+pub mod verdict;
 pub mod words;

@@ -80,9 +80,10 @@ impl PrintedHistory {
         if let Some(played) = lab.programme().filter(|played| played.is_over())
             && !std::mem::replace(&mut self.has_ending, true)
         {
+            let verdict = scene.active.view.dashboard.fixes.verdict(played);
             let end = results::ending(context.locale, played)
                 .into_iter()
-                .chain(results::conclusion(context.locale, played));
+                .chain(super::verdict::conclusion(context.locale, &verdict));
             blocks.extend(end.map(|sentence| Block::Text(sentence.text)));
             blocks.extend(results::takeaways(context.locale, played).into_iter().map(Block::Text));
         }

@@ -321,7 +321,7 @@ pub(super) fn conclusion(locale: &Locale, account: &Account, ending: &Ending) ->
         }
         Ending::Recovered { .. }
             if !outcome.harms.is_empty()
-                || account.doubt.is_some()
+                || !account.doubts.is_empty()
                 || account.warning.is_some()
                 || is_unknown(account)
                 || outcome.requests_lost.gap == Some(Unmeasured::Unreached) =>

@@ -3,15 +3,15 @@
 
 use podlab_classroom::handout::is_withheld;
 use podlab_lab::{
-    Account, Fact, Figure, Harm, HarmKind, Item, Programme, Unmeasured, Verdict, Warning,
+    Account, Case, CaseKind, Fact, Harm, HarmKind, Item, Programme, RunVerdict, Unmeasured,
 };
-use podlab_scenario::goal::Doubt;
+use podlab_scenario::goal::check::Checked;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::{failure, fault_syntax, narration};
 
 use super::report::{self, Moment, Report, Sentence, earlier};
 use super::words::{self, time, whole_seconds};
-use super::{harms, headline, sections, standing};
+use super::{harms, headline, sections, standing, verdict};
 use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
 use crate::symbols::Meaning;
 use crate::wording::violation;
@@ -114,32 +114,7 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
             Report { earlier, result: vec![Sentence::new(text, Meaning::Bad)], ..Report::default() }
         }
         (None, None) if let Some(checked) = item.checked() => {
-            let mut report = Report::default();
-            let (id, meaning) = match item.verdicts()[0].measured {
-                Ok(Figure::Flag(true)) => ("experiment-check-holds", Meaning::Good),
-                Ok(_) => ("experiment-check-fails", Meaning::Bad),
-                Err(reason) => (reason_id(reason), Meaning::Bad),
-            };
-            report
-                .result
-                .push(Sentence::new(locale.sentence(id, &[("clock", &clock(item))]), meaning));
-            if meaning == Meaning::Bad {
-                let mut details = Vec::from_iter(
-                    checked
-                        .violations
-                        .iter()
-                        .map(|violation| violation::sentence(locale, violation)),
-                );
-                // Each condition on a missing object says the same.
-                details.dedup();
-                if details.is_empty() {
-                    details.clone_from(&checked.values);
-                }
-                report
-                    .result
-                    .extend(details.into_iter().map(|text| Sentence::new(text, Meaning::Text)));
-            }
-            return report;
+            return Report { result: check_result(locale, item, checked), ..Report::default() };
         }
         (None, None) => {
             let wait = item.has_begun().then(|| locale.text("lab-preparing"));
@@ -148,60 +123,32 @@ pub fn report(locale: &Locale, programme: &Programme, item: &Item) -> Report {
     };
 
     if item.is_over() && item.error().is_none() {
-        report.verdicts = item.verdicts().iter().map(|it| verdict_sentence(locale, it)).collect();
+        report.verdicts = item.verdicts().iter().map(|it| verdict::sentence(locale, it)).collect();
     }
+    report.verdicts.extend(item.mishaps().iter().map(|mishap| verdict::mishap(locale, mishap)));
     report
 }
 
-#[must_use]
-pub fn verdict_sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
-    let expected = expectation(locale, verdict);
-    let text = match verdict.measured {
-        Ok(figure) => {
-            let id = if verdict.is_met() { "experiment-met" } else { "experiment-missed" };
-            locale.sentence(id, &[("expected", &expected), ("measured", &figure.to_string())])
-        }
-        Err(reason) => {
-            let reason = locale.text(reason_id(reason));
-            locale
-                .sentence("experiment-unmeasured", &[("expected", &expected), ("reason", &reason)])
-        }
+fn check_result(locale: &Locale, item: &Item, checked: &Checked) -> Vec<Sentence> {
+    let (id, meaning) = match (checked.holds, checked.doubts.is_empty()) {
+        (true, true) => ("experiment-check-holds", Meaning::Good),
+        (true, false) => ("experiment-check-proves-nothing", Meaning::Bad),
+        (false, _) => ("experiment-check-fails", Meaning::Bad),
     };
-    Sentence::new(text, if verdict.is_met() { Meaning::Good } else { Meaning::Bad })
-}
 
-/// `requestsLost at most 0`
-pub(super) fn expectation(locale: &Locale, verdict: &Verdict) -> String {
-    let id = match verdict.expected {
-        Figure::Amount(_) | Figure::Share(_) | Figure::Millis(_) => "experiment-at-most",
-        Figure::Code(_) | Figure::Flag(_) => "experiment-equal",
-    };
-    locale.sentence(id, &[("cost", verdict.cost), ("value", &verdict.expected.to_string())])
-}
-
-fn reason_id(reason: Unmeasured) -> &'static str {
-    match reason {
-        Unmeasured::Unfinished => "experiment-why-unfinished",
-        Unmeasured::CommandFailed => "experiment-why-command-failed",
-        Unmeasured::NothingMatched => "experiment-why-nothing-matched",
-        Unmeasured::Blocked => "experiment-why-blocked",
-        Unmeasured::NeverReady => "experiment-why-never-ready",
-        Unmeasured::NeverComplete => "experiment-why-never-complete",
-        Unmeasured::StillRuns => "experiment-why-still-runs",
-        Unmeasured::NoVisitors => "experiment-why-no-visitors",
-        Unmeasured::Unreached => "experiment-why-unreached",
-        Unmeasured::NoWorkload => "experiment-why-no-workload",
-        Unmeasured::NoStop => "experiment-why-no-stop",
-        Unmeasured::NoContainerExit => "experiment-why-no-container-exit",
-        Unmeasured::NoCheck => "experiment-why-no-check",
-        Unmeasured::NoAnswers => "experiment-why-no-answers",
-        Unmeasured::NoData => "experiment-why-no-data",
-        Unmeasured::EmptyList => "experiment-check-empty",
-        Unmeasured::OutdatedModel => "experiment-why-outdated-model",
-        Unmeasured::NoEffect => "experiment-why-no-effect",
-        Unmeasured::Lasts => "experiment-why-lasts",
-        Unmeasured::Hidden => "experiment-why-hidden",
+    let mut details = Vec::from_iter(
+        checked.violations.iter().map(|violation| violation::sentence(locale, violation)),
+    );
+    // Each condition on a missing object says the same.
+    details.dedup();
+    if details.is_empty() && !checked.holds {
+        details.clone_from(&checked.values);
     }
+    details.extend(checked.doubts.iter().map(|doubt| verdict::doubt(locale, doubt)));
+
+    let first = Sentence::new(locale.sentence(id, &[("clock", &clock(item))]), meaning);
+    let details = details.into_iter().map(|text| Sentence::new(text, Meaning::Text));
+    [first].into_iter().chain(details).collect()
 }
 
 impl Summary {
@@ -233,7 +180,7 @@ impl Summary {
         let result = match item.account() {
             Some(account) => result(locale, item, account, &target),
             None if let Some(checked) = item.checked() => {
-                let value = if checked.holds && checked.is_vacuous {
+                let value = if checked.holds && !checked.doubts.is_empty() {
                     locale.text("experiment-not-measured")
                 } else {
                     checked.holds.to_string()
@@ -245,8 +192,7 @@ impl Summary {
             None => locale.text("experiment-not-begun"),
         };
         let requests_lost = item.account().and_then(|it| it.outcome.requests_lost.value().ok());
-        let is_met = item.verdicts().iter().map(Verdict::is_met).reduce(|all, own| all && own);
-        Self { name, target, result, requests_lost, is_met }
+        Self { name, target, result, requests_lost, is_met: item.has_passed() }
     }
 }
 
@@ -254,13 +200,14 @@ fn result(locale: &Locale, item: &Item, account: &Account, target: &str) -> Stri
     let outcome = &account.outcome;
     let timed = |id, span| locale.sentence(id, &[("time", &time(locale, span))]);
     let mut notable = Vec::from_iter(harms::notable(outcome));
-    if notable.len() > 1 && item.plan().is_some() && account.doubt != Some(Unmeasured::Blocked) {
+    if notable.len() > 1 && item.plan().is_some() && !account.doubts.contains(&Unmeasured::Blocked)
+    {
         // The check of a failure only confirms its harm.
         notable.retain(|harm| harm.kind != HarmKind::CommandFailed);
     }
 
     let mut phrases = Vec::new();
-    if account.doubt == Some(Unmeasured::NothingMatched) {
+    if account.doubts.contains(&Unmeasured::NothingMatched) {
         phrases.push(locale.text("brief-nothing-matched"));
     }
     if item.plan().is_some_and(|it| it.failure.cost == failure::Cost::Data)
@@ -336,82 +283,54 @@ fn phrase(locale: &Locale, harm: &Harm, account: &Account) -> String {
     text
 }
 
-/// How many failures could not happen, or else how many expectations are met. `None` if there is
-/// nothing to conclude.
-#[must_use]
-pub fn conclusion(locale: &Locale, programme: &Programme) -> Option<Sentence> {
-    let impossible = programme.items.iter().filter(|item| item.error().is_some()).count();
-    if impossible > 0 {
-        let text = locale.with("experiment-some-impossible", &[("count", impossible.into())]);
-        return Some(Sentence::new(text, Meaning::Bad));
-    }
-
-    let verdicts = programme.verdicts();
-    let missed = verdicts.iter().filter(|it| !it.is_met()).count();
-    let (id, meaning) = match missed {
-        0 => ("experiment-all-met", Meaning::Good),
-        _ => ("experiment-some-missed", Meaning::Bad),
-    };
-
-    let values = [("missed", missed.into()), ("count", verdicts.len().into())];
-    (!verdicts.is_empty()).then(|| Sentence::new(locale.with(id, &values), meaning))
+/// One case of a verdict as a test, for JUnit and for JSON.
+pub struct CaseText {
+    pub name: String,
+    pub detail: String,
 }
 
-/// Returns a sentence for each part of the file that may not have tested what its author meant.
-#[must_use]
-pub fn warnings(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
-    let of_file = programme.warnings.iter().map(|own| warning(locale, own, ""));
-    let of_entries = programme.items.iter().flat_map(|item| {
-        item.warnings().into_iter().map(move |own| warning(locale, &own, &clock(item)))
-    });
-    of_file.chain(of_entries).collect()
-}
+impl CaseText {
+    #[must_use]
+    pub fn of(locale: &Locale, played: &Programme, case: &Case<'_>) -> Self {
+        let place = match case.item {
+            Some(item) => {
+                let Summary { name, target, .. } = Summary::of(locale, item);
+                format!("{} {name} {target}", clock(item)).trim_end().to_owned()
+            }
+            None => locale.text("experiment-whole-run"),
+        };
+        let result_of = |item| {
+            let sentences = report(locale, played, item).result.into_iter();
+            Vec::from_iter(sentences.map(|sentence| sentence.text)).join("\n")
+        };
 
-fn warning(locale: &Locale, warning: &Warning, clock: &str) -> Sentence {
-    let (id, name, detail) = match warning {
-        Warning::StuckRollout => ("stuck-rollout", "", ""),
-        Warning::NothingChanged => ("nothing-changed", "", ""),
-        Warning::NoEffect(_) => ("no-effect", "", ""),
-        Warning::StillWaiting => ("still-waiting", "", ""),
-        Warning::AfterFailedCommand => ("after-failed-command", "", ""),
-        Warning::RepairFailed(error) => ("repair-failed", "", error.as_str()),
-        Warning::UnknownNamespace(name) => ("unknown-namespace", name.as_str(), ""),
-        Warning::Doubtful(doubt) => doubt_wording(doubt),
-        Warning::Unreached(name) => ("unreached", &**name, ""),
-        Warning::LateQuota(name) => ("late-quota", &**name, ""),
-        Warning::OutdatedCall { workload, setting } => {
-            ("outdated-call", &**workload, setting.as_str())
+        match (&case.kind, case.item) {
+            (CaseKind::Expectation(_), Some(item)) if item.checked().is_some() => Self {
+                name: format!("{} {}", clock(item), title(locale, played, item)),
+                detail: result_of(item),
+            },
+            (CaseKind::Expectation(own), _) => Self {
+                name: format!("{place}: {}", verdict::expectation(locale, own)),
+                detail: verdict::sentence(locale, own).text,
+            },
+            (CaseKind::Mishap(mishap), _) => {
+                Self { name: place, detail: verdict::mishap(locale, mishap).text }
+            }
+            (CaseKind::Impossible, item) => {
+                Self { name: place, detail: item.map(result_of).unwrap_or_default() }
+            }
+            (CaseKind::Warning(warning), item) => {
+                let text = verdict::warning(locale, warning, item).text;
+                Self { name: text.clone(), detail: text }
+            }
         }
-        Warning::UnansweredCall { workload, service, .. } => {
-            ("unanswered-call", &**workload, &**service)
-        }
-    };
-    let values = [("clock", clock), ("name", name), ("detail", detail)];
-    let mut text = locale.sentence(&format!("experiment-warning-{id}"), &values);
-    if let Warning::UnansweredCall { cause, .. } = warning {
-        text.extend(cause.iter().map(|message| format!(" {}", locale.finding(message))));
-    }
-    Sentence::new(locale.sentence("experiment-warning", &[("text", &text)]), Meaning::Warning)
-}
-
-/// Returns the end of the message ID, and the message's `name` and `detail`.
-fn doubt_wording(doubt: &Doubt) -> (&'static str, &str, &str) {
-    match doubt {
-        Doubt::ImpossibleValue { value, meant: None } => ("impossible-value", value, ""),
-        Doubt::ImpossibleValue { value, meant: Some(meant) } => ("misspelt-value", value, meant),
-        Doubt::NotBase64 => ("not-base64", "", ""),
-        Doubt::StringData => ("string-data", "", ""),
-        Doubt::OtherStatus { object, status } => ("other-status", object, status),
-        Doubt::NoPods { object } => ("no-pods", object, ""),
-        Doubt::NotStarted { object } => ("not-started", object, ""),
-        Doubt::OtherKind { object, found } => ("other-kind", object, found),
-        Doubt::EmptyList => ("empty-list", "", ""),
     }
 }
 
-/// What the visitors have lost in all, and the [`conclusion`].
+/// What the visitors have lost in all, and the conclusion.
 #[must_use]
-pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
+pub fn headline(locale: &Locale, run: &RunVerdict<'_>) -> Vec<Sentence> {
+    let programme = run.played;
     let requests = programme.recording().requests_in(programme.recording().period());
     let values = [("lost", &*words::count(requests.lost)), ("sent", &words::count(requests.sent))];
     let meaning = if requests.lost == 0 { Meaning::Good } else { Meaning::Bad };
@@ -419,8 +338,8 @@ pub fn headline(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
         .then(|| Sentence::new(locale.sentence("experiment-in-all", &values), meaning));
     total
         .into_iter()
-        .chain(warnings(locale, programme))
-        .chain(conclusion(locale, programme))
+        .chain(verdict::warnings(locale, run))
+        .chain(verdict::conclusion(locale, run))
         .collect()
 }
 
@@ -444,13 +363,13 @@ pub fn ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
     sentences.extend(
         programme.last_causes.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text)),
     );
-    for verdict in programme.verdicts_of_whole() {
-        let Sentence { text, meaning } = verdict_sentence(locale, &verdict);
+    for own in programme.verdicts_of_whole() {
+        let Sentence { text, meaning } = verdict::sentence(locale, &own);
         sentences.push(Sentence::new(
             locale.sentence("experiment-of-whole", &[("verdict", &text)]),
             meaning,
         ));
     }
-    sentences.extend(warnings(locale, programme));
+    sentences.extend(verdict::warnings(locale, &RunVerdict::of(programme, None)));
     sentences
 }

@@ -36,7 +36,7 @@ pub fn entries(programme: &Programme) -> Vec<Entry<'_>> {
     let mut numbers = 1..;
     let entries = programme.items.iter().map(|item| {
         // A `kubectl get` that fails during an outage shows that outage, and is none itself.
-        let is_look = item.only_looks() && item.verdicts().is_empty() && item.error().is_none();
+        let is_look = item.only_looks() && item.has_passed().is_none() && item.error().is_none();
         Entry { number: if item.is_failure() && !is_look { numbers.next() } else { None }, item }
     });
     entries.collect()

@@ -12,6 +12,7 @@ use podlab_scenario::variant::Variant;
 use super::report::Sentence;
 use super::results::{self, Summary};
 use super::table::Table;
+use super::verdict;
 use super::words::{count, time};
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
@@ -332,7 +333,7 @@ impl Sheet<'_> {
         verdicts: &dyn Fn(&Programme) -> Vec<Verdict>,
     ) {
         let locale = self.locale;
-        for expectation in expected {
+        for expectation in expected.iter().filter(|expectation| !expectation.is_mark()) {
             let missed = |runs: &[&Programme]| {
                 let first = |run: &&Programme| {
                     verdicts(run).into_iter().find(|it| it.cost == expectation.cost && !it.is_met())
@@ -343,7 +344,7 @@ impl Sheet<'_> {
                 continue;
             }
 
-            self.add(results::expectation(locale, expectation), &|runs| {
+            self.add(verdict::expectation(locale, expectation), &|runs| {
                 let missed = missed(runs);
                 let (id, meaning) = match missed.len() {
                     0 => ("variants-met", Meaning::Good),
@@ -401,14 +402,14 @@ impl Sheet<'_> {
     /// How many expectations the worst run has met.
     fn add_score(&mut self) {
         let locale = self.locale;
-        if self.set_ups.iter().flat_map(|it| &it.runs).all(|run| run.verdicts().is_empty()) {
+        if self.set_ups.iter().flat_map(|it| &it.runs).all(|run| run.scored_verdicts().is_empty()) {
             return;
         }
         self.add(locale.text("variants-expectations"), &|runs| {
-            let count = runs[0].verdicts().len();
+            let count = runs[0].scored_verdicts().len();
             let met = runs
                 .iter()
-                .map(|run| run.verdicts().iter().filter(|it| it.is_met()).count())
+                .map(|run| run.scored_verdicts().iter().filter(|it| it.is_met()).count())
                 .fold(count, usize::min);
             let text =
                 locale.with("variants-score", &[("met", met.into()), ("count", count.into())]);
@@ -442,9 +443,7 @@ fn notes(locale: &Locale, played: &Programme, columns: &[&Column]) -> Vec<Senten
                 let ending = cause.map(|it| {
                     format!("{} {}", results::ending(locale, run)[0].text, locale.finding(it))
                 });
-                error
-                    .or(unmeasured.map(|it| results::verdict_sentence(locale, &it).text))
-                    .or(ending)
+                error.or(unmeasured.map(|it| verdict::sentence(locale, &it).text)).or(ending)
             }),
         };
         if let Some(reason) = reason {
@@ -457,18 +456,6 @@ fn notes(locale: &Locale, played: &Programme, columns: &[&Column]) -> Vec<Senten
         }
     }
     notes
-}
-
-/// A sentence for each variant of the file that could not be set up.
-#[must_use]
-pub fn refusals(locale: &Locale, played: &Programme, variants: &Variants) -> Vec<String> {
-    let own = variants.columns.iter().filter(|column| !column.is_suggested);
-    let secrets = &played.recording().secrets;
-    let refusals = own.filter_map(|column| {
-        let error = column.series.result()?.err()?;
-        Some(format!("{}: {}", heading(locale, column), secrets.hide(&error.to_string())))
-    });
-    refusals.collect()
 }
 
 /// What has come of the suggestions that the table does not show.

@@ -95,7 +95,8 @@ impl Way {
         }
         spec["manifests"] = manifests.into();
 
-        if let Some(seconds) = objects.iter().filter_map(seconds_until_liveness_kill).max() {
+        let kills = objects.iter().filter_map(seconds_until_liveness_kill);
+        if let Some(seconds) = kills.chain(objects.iter().filter_map(seconds_of_slow_start)).max() {
             let settle =
                 seconds.saturating_add(PULL_SECONDS).clamp(START_SECONDS_MAX, WAIT_MAX.as_secs());
             spec["settle"] = format!("{settle}s").into();
@@ -149,6 +150,15 @@ fn manifest_of(preparation: &Preparation) -> Value {
             class
         }
     }
+}
+
+/// The time before the probes let a container become ready, if an experiment would not wait for that.
+fn seconds_of_slow_start(object: &Value) -> Option<u64> {
+    let delay = |probe: &Value| probe["initialDelaySeconds"].as_u64().unwrap_or(0);
+    let containers = json::containers(&pod_template(object)?["spec"]);
+    let delays =
+        containers.map(|own| delay(&own["startupProbe"]).max(delay(&own["readinessProbe"])));
+    delays.max().filter(|seconds| *seconds > START_SECONDS_MAX - PULL_SECONDS)
 }
 
 /// How long a container of this object can run before a liveness probe kills it. Until then its Pod

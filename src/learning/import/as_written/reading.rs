@@ -34,10 +34,9 @@ pub struct Manifests {
     pub(super) found: SortedSet<String>,
     /// Whether something above the folder is named, as an overlay does with its base.
     pub leads_out: bool,
-    /// What may be a manifest and cannot be read, such as a link that leads out of the folder.
+    /// What may be a manifest and cannot be read, such as a link that is broken or leads out of
+    /// the folder.
     pub unreadable: Vec<FolderError>,
-    /// Links without a target. Unlike unreadable files, they do not make a check incomplete.
-    pub broken_links: Vec<FolderError>,
 }
 
 struct Reader<'f> {
@@ -83,11 +82,11 @@ impl Reader<'_> {
             let has = |name| entries.iter().any(|entry| entry.name == name);
             if has(CHART_FILE) {
                 self.manifests.found.insert(folder::join(&parent, CHART_FILE));
-                self.manifests.broken_links.extend(walk::broken_manifests(folder, &parent));
+                self.manifests.unreadable.extend(walk::broken_manifests(folder, &parent));
                 continue;
             }
 
-            self.manifests.broken_links.extend(links::broken_manifests(folder, &parent));
+            self.manifests.unreadable.extend(links::broken_manifests(folder, &parent));
             if has(gitignore::FILE) {
                 rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
             }

@@ -38,6 +38,11 @@ pub(crate) struct Act {
     /// Whether something else was broken, or had not been repaired, when it began.
     pub(crate) is_amid_trouble: bool,
     pub(crate) has_expectations: bool,
+    /// Whether it is an entry of an experiment. In a lesson, the simulated programs are the subject,
+    /// so it does not matter what podlab knows of the real ones.
+    pub(crate) is_of_experiment: bool,
+    /// Whether the requests pass through a placeholder that does without a call, because that fails.
+    pub(crate) lacks_call: bool,
     /// Whether it was done by hand. It is then always measured on its own, and ends with its own effects.
     pub(crate) is_by_user: bool,
     /// When its result became final. Only in the live cluster, whose recording never ends.

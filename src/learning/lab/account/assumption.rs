@@ -1,4 +1,4 @@
-//! Which of podlab's assumptions a result depends on. They are named, and never change a verdict.
+//! Which of podlab's assumptions a result depends on. Only an unknown behaviour changes a verdict.
 
 use podlab_cluster::{Cluster, stand_ins};
 use podlab_engine::{SimDuration, SortedSet};

@@ -2,10 +2,12 @@
 //!
 //! `attribution` divides the recording among the acts, by comparing it with a `replay` that omits
 //! each. From its `share`, an act gets an `ending`, a list of `harm`s, and the figures of its `outcome`.
+//! `doubt` finds the reasons why good figures would prove nothing.
 
 mod act;
 mod assumption;
 mod attribution;
+mod doubt;
 mod ending;
 mod harm;
 mod outcome;
@@ -33,7 +35,7 @@ pub(crate) use replay::Replay;
 
 use crate::recorder::{Findings, Recorder};
 use crate::recording::{Ailment, Fact, Name, Period, Recording, Told, tell};
-use attribution::{Attribution, Spell};
+use attribution::Attribution;
 use ending::{Course, Inquiry};
 use share::Share;
 
@@ -67,7 +69,7 @@ pub struct Account {
     /// Whether something that ran has been stopped or cut off, as opposed to something new that was added.
     pub is_disturbance: bool,
     /// Why good figures prove nothing.
-    pub doubt: Option<Unmeasured>,
+    pub doubts: Vec<Unmeasured>,
     pub warning: Option<Warning>,
     /// When the focus had all its Pods again, whatever has become of others.
     pub(crate) focus_recovered_after: Option<SimDuration>,
@@ -98,6 +100,9 @@ pub(crate) fn accounts(
     for (account, act) in accounts.iter_mut().zip(acts) {
         let Some(account) = account.as_mut().filter(|own| own.ending.is_ok()) else { continue };
         account.outcome.assumptions = assumption::of(account, act, recorder, cluster);
+        if act.is_of_experiment {
+            account.doubts.extend(account.outcome.unknown().map(Unmeasured::Unknown));
+        }
         if let Some(focus) = &account.focus {
             account.stand_ins = recorder.stand_ins(cluster, focus);
         }
@@ -166,8 +171,8 @@ impl Account {
             unreached,
             stand_ins: Vec::new(),
             is_disturbance: is_disturbance(share, &lines, focus.as_ref()),
-            doubt: doubt(share, focus.as_ref(), missing_symptom),
-            warning: warning(share, &course, missing_symptom),
+            doubts: doubt::all(share, &course, focus.as_ref(), missing_symptom),
+            warning: doubt::warning(share, &course, missing_symptom),
             focus_recovered_after: focus_well_at.map(|it| it.since(act.at)),
             is_running: act.done_at.is_none(),
             settled_at: Some(settled_at).filter(|at| *at != SimTime::MAX),
@@ -236,92 +241,4 @@ fn is_disturbance(share: &Share<'_>, lines: &[Told], focus: Option<&ObjectKey>) 
     (is_stopping || !share.stops.is_empty()) && is_depended_on
         || share.with(Ailment::Losing).next().is_some()
         || is_fault && lines.len() > 1
-}
-
-fn no_change(share: &Share<'_>) -> Option<NoChange> {
-    let is_calm = share.stops.is_empty()
-        && share.spells.iter().all(|spell| spell.ailment == Ailment::Starting);
-    share.act.no_change.filter(|_| is_calm)
-}
-
-fn is_rollout_stuck(share: &Share<'_>) -> bool {
-    share.with(Ailment::RollingOut).any(Spell::lasts)
-}
-
-/// Whether the cluster prevented the rollout that the entry was meant to test. A release whose new
-/// Pods are created but never become ready was tested, so it only gets a warning.
-fn is_rollout_blocked(share: &Share<'_>) -> bool {
-    let is_pod_refused =
-        share.lines.iter().any(|line| matches!(line.fact, Fact::NotCreated { .. }));
-    is_rollout_stuck(share) && (share.act.plan.is_some() || is_pod_refused)
-}
-
-fn warning(
-    share: &Share<'_>,
-    course: &Course,
-    missing_symptom: Option<Symptom>,
-) -> Option<Warning> {
-    if course.is_cut_short {
-        return Some(Warning::StillWaiting);
-    }
-    if share.act.warning.is_some() {
-        return share.act.warning.clone();
-    }
-    if let Some(symptom) = missing_symptom {
-        return Some(Warning::NoEffect(symptom));
-    }
-    if no_change(share) == Some(NoChange::AlreadySet) {
-        return Some(Warning::NothingChanged);
-    }
-    (is_rollout_stuck(share) && !is_rollout_blocked(share)).then_some(Warning::StuckRollout)
-}
-
-fn doubt(
-    share: &Share<'_>,
-    focus: Option<&ObjectKey>,
-    missing_symptom: Option<Symptom>,
-) -> Option<Unmeasured> {
-    let Share { recording, act, .. } = *share;
-    // Other symptoms can be absent because the application is well set up. So can this one where
-    // a variant has a larger volume than the failure was sized for.
-    if missing_symptom == Some(Symptom::VolumeFull)
-        && act.plan.as_ref().is_some_and(|plan| plan.repeat.is_none())
-    {
-        return Some(Unmeasured::NoEffect);
-    }
-    if act.plan.is_none() && act.has_check_failed {
-        return Some(Unmeasured::CommandFailed);
-    }
-    if act.outdates_model && share.lost(None, share.period) == 0 {
-        return Some(Unmeasured::OutdatedModel);
-    }
-    if no_change(share) == Some(NoChange::NothingMatched) {
-        return Some(Unmeasured::NothingMatched);
-    }
-
-    // A failure such as `pending` is meant to block its rollout. One that has only a check is a drain.
-    let is_rollout_blocked = !act.needs_repair() && is_rollout_blocked(share);
-    let is_drain_blocked = match &act.plan {
-        Some(plan) => {
-            plan.failure.run.is_empty() && (act.has_check_failed || act.done_at.is_none())
-        }
-        None => act.done_at.is_none() && share.lines.iter().any(|it| it.fact == Fact::Cordoned {}),
-    };
-    if is_rollout_blocked || is_drain_blocked {
-        return Some(Unmeasured::Blocked);
-    }
-
-    let from_start = share
-        .inherited
-        .iter()
-        .filter(|it| it.owner.is_none() && it.lasts() && it.ailment == Ailment::FewReplicas);
-    let concerned = Vec::from_iter(
-        from_start
-            .filter(|it| recording[it.lane].state_before(act.at).is_unwell())
-            .filter(|it| !act.is_narrow() || recording.workload_of(it.lane) == focus),
-    );
-    if concerned.iter().any(|it| recording[it.lane].state_before(act.at).has(Ailment::NoReadyPod)) {
-        return Some(Unmeasured::NeverReady);
-    }
-    concerned.first().map(|_| Unmeasured::NeverComplete)
 }

@@ -6,7 +6,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::Message;
 use podlab_model::ObjectKey;
 use podlab_scenario::failure::{Cost, Symptom, Target};
-use podlab_scenario::goal::Doubt;
+use podlab_scenario::format::Expectation;
 
 use super::assumption::{Assumption, Behaviour};
 use super::attribution::Spell;
@@ -71,6 +71,14 @@ pub enum Unmeasured {
     CommandFailed,
     /// Its commands succeeded, but matched no object.
     NothingMatched,
+    /// Its commands succeeded, but their objects were already in the requested state.
+    NothingChanged,
+    /// The run ended while a timer of Kubernetes could still change the result.
+    StillWaiting,
+    /// The requests lack a call that fails, so their result says nothing about the real ones.
+    DroppedCall,
+    /// The result is decided by something that podlab does not know about the real program.
+    Unknown(Behaviour),
     /// Its rollout or its drain has never finished.
     Blocked,
     /// A workload has had no ready Pod since the start.
@@ -88,8 +96,8 @@ pub enum Unmeasured {
     NoCheck,
     NoAnswers,
     NoData,
-    /// A check asks something of all elements of an empty list.
-    EmptyList,
+    /// A check holds, but could not have failed.
+    ProvesNothing,
     /// A call or an entrance that podlab has assumed no longer exists, and its traffic still flows.
     OutdatedModel,
     /// The failure cannot happen to this object.
@@ -111,14 +119,6 @@ pub enum Warning {
     NoEffect(Symptom),
     /// The run ended while a timer of Kubernetes was running.
     StillWaiting,
-    /// A check names this namespace, which does not exist.
-    UnknownNamespace(String),
-    /// A check follows a command that failed.
-    AfterFailedCommand,
-    /// The repair that `for` asks for has failed, with this error.
-    RepairFailed(String),
-    /// A check holds, but may prove nothing.
-    Doubtful(Doubt),
     /// An expectation about requests is met, but no request reaches the broken workload.
     Unreached(Arc<str>),
     /// A stand-in still calls the address that this setting had at the start.
@@ -127,6 +127,22 @@ pub enum Warning {
     UnansweredCall { workload: Arc<str>, service: Arc<str>, cause: Vec<Message> },
     /// The file lists this quota after Pods that it would have refused.
     LateQuota(Arc<str>),
+    /// What `podlab lint` says about the timeline.
+    Lint(String),
+}
+
+impl Unmeasured {
+    /// Whether these expectations say that the author meant this to happen.
+    pub(crate) fn is_intended_by(self, expected: &Expectation) -> bool {
+        let expects_error = expected.check_failed == Some(true);
+        match self {
+            Self::CommandFailed => expects_error,
+            Self::Blocked | Self::NeverReady | Self::NeverComplete | Self::OutdatedModel => {
+                expects_error || expected.recovered == Some(false)
+            }
+            _ => false,
+        }
+    }
 }
 
 impl Measure {

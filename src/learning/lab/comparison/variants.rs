@@ -13,6 +13,7 @@ use super::setup::Setup;
 use super::{Effect, Scale, Series};
 use crate::account::Outcome;
 use crate::experiment::Programme;
+use crate::mishap::Mishap;
 use crate::recording::Ailment;
 use crate::trial::{LabError, Recipe};
 
@@ -51,7 +52,7 @@ impl Column {
     fn scores(&self) -> impl Iterator<Item = usize> {
         self.runs()
             .iter()
-            .map(|run| run.verdicts().iter().filter(|verdict| verdict.is_met()).count())
+            .map(|run| run.scored_verdicts().iter().filter(|verdict| verdict.is_met()).count())
     }
 
     /// Those of one entry, or else of the whole run. `None` if it could not happen in some run.
@@ -65,7 +66,7 @@ impl Column {
 
     fn is_enough(&self) -> bool {
         self.runs().iter().all(|run| {
-            let verdicts = run.verdicts();
+            let verdicts = run.scored_verdicts();
             let is_harmless = run.whole.as_ref().is_some_and(|whole| whole.outcome.is_harmless());
             if verdicts.is_empty() {
                 is_harmless
@@ -118,6 +119,22 @@ impl Variants {
     /// The series that have not ended, in order.
     pub fn open_series(&mut self) -> impl Iterator<Item = &mut Series> + Send {
         self.columns.iter_mut().map(|column| &mut column.series).filter(|series| !series.is_over())
+    }
+
+    /// Builds the cluster of each variant, which is enough to find its [`Self::refusals`].
+    pub fn set_up(&mut self) {
+        self.open_series().for_each(|series| series.advance(0));
+    }
+
+    /// One for each variant of the file that could not be set up.
+    pub(crate) fn refusals(&self) -> Vec<Mishap> {
+        let own = self.columns.iter().filter(|column| !column.is_suggested);
+        let refusals = own.filter_map(|column| {
+            let (variant, error) = (column.variant.as_ref()?, column.series.result()?.err()?);
+            let error = self.played.recording().secrets.hide(&error.to_string());
+            Some(Mishap::VariantRefused { name: variant.name.clone(), error })
+        });
+        refusals.collect()
     }
 
     /// Adds a column with the best two suggestions, if several have helped and none is enough.

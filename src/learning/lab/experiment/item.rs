@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{Message, call_of_command};
+use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::failure::{Break, Plan, Progress, Repair, TimedFailure};
 use podlab_scenario::format::{Expectation, ScenarioSpec};
 use podlab_scenario::goal::check::{self, Checked};
@@ -12,15 +13,17 @@ use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
 use podlab_scenario::{Lesson, fault_syntax};
 
-use super::model::Model;
+use super::model::{self, Model};
+use super::no_change;
 use crate::account::{
-    Account, Act, COMMAND_TIME_MAX, Company, Ending, NoChange, Replay, Unmeasured, Warning,
+    Account, Act, COMMAND_TIME_MAX, Company, Ending, HarmKind, Replay, Unmeasured, Warning,
 };
 use crate::live::{Retry, Standing, Step, StepKind};
+use crate::mishap::Mishap;
 use crate::recorder::{Recorder, cause_of, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
 use crate::trial::LabError;
-use crate::verdict::{self, Figure, Verdict};
+use crate::verdict::{self, CHECK_FAILED, Figure, Verdict};
 
 #[derive(Clone)]
 pub struct Item {
@@ -29,8 +32,10 @@ pub struct Item {
     pub commands: Vec<CommandRun>,
     /// In a variant: how many requests were sent during this entry of the baseline.
     pub(crate) window: u64,
-    /// Whether it is a check, and a command has failed before it.
-    follows_failed_command: bool,
+    /// Only an experiment can mark a command as meant to fail, so only there is that a mishap.
+    is_of_experiment: bool,
+    /// The length of the trace before it began.
+    first_cause: usize,
     /// `None` for an entry of a timeline.
     step: Option<Step>,
     /// Only for a failure that a user has injected again.
@@ -38,7 +43,7 @@ pub struct Item {
     /// The error of a user's script that may have done a part of its work.
     pub refusal: Option<String>,
     /// Why the repair that `for` asks for has failed.
-    repair_error: Option<String>,
+    pub repair_error: Option<String>,
     /// Whether it overlaps with another action in a cluster that is too large for replays.
     pub is_unattributed: bool,
     /// That of a user's action.
@@ -92,7 +97,8 @@ impl Item {
             cue,
             commands: Vec::new(),
             window: 0,
-            follows_failed_command: false,
+            is_of_experiment: false,
+            first_cause: 0,
             step: None,
             retry: None,
             refusal: None,
@@ -214,12 +220,10 @@ impl Item {
     }
 
     fn begin(&mut self, index: usize, stage: &mut Stage<'_>) {
-        if let (Deed::Check(wanted), Some(lesson)) = (&self.cue.deed, stage.lesson) {
-            let previous = stage.acts.iter().rfind(|act| !act.only_looks);
-            self.follows_failed_command = previous.is_some_and(|act| {
-                act.plan.is_none() && act.has_check_failed && !act.has_expectations
-            });
+        self.is_of_experiment = stage.lesson.is_some_and(|lesson| is_experiment(lesson.scenario()));
+        self.first_cause = stage.recorder.causes_seen();
 
+        if let (Deed::Check(wanted), Some(lesson)) = (&self.cue.deed, stage.lesson) {
             let secrets = &stage.recorder.recording.secrets;
             self.state =
                 match check::evaluate(wanted, lesson, stage.cluster, &|text| secrets.hide(text)) {
@@ -249,8 +253,10 @@ impl Item {
             replay,
             company,
             has_expectations: self.cue.expect.is_some(),
+            is_of_experiment: self.is_of_experiment,
             ..self.act(at, stage)
         };
+        act.lacks_call = self.is_of_experiment && model::lacks_call(stage.cluster, &act.backends);
         act.is_amid_trouble |= stage.acts.iter().any(|earlier| earlier.is_in_effect(at));
         self.add_act(act, stage);
     }
@@ -399,10 +405,8 @@ impl Item {
                 stage.model.follow(stage.cluster, act);
             }
 
-            let is_change = matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks;
-            let changes = self.commands.iter().filter(|it| Effect::of(&it.line) == Effect::Change);
-            if is_change && let Some(reasons) = changes.map(no_change).collect::<Option<Vec<_>>>() {
-                act.no_change = reasons.into_iter().max();
+            if matches!(self.cue.deed, Deed::Change(_)) && !act.only_looks {
+                act.no_change = no_change::of(&self.commands, self.first_cause, stage.cluster);
             }
         }
     }
@@ -562,30 +566,20 @@ impl Item {
         Some(at.since(self.account().filter(|_| self.repair_error.is_none())?.began_at))
     }
 
-    /// Whether it belongs among the results. A change does if it has done harm or has expectations.
+    /// Whether it belongs among the results. A change does if it has done harm, or can pass or fail.
     #[must_use]
     pub fn is_failure(&self) -> bool {
         let has_harmed = self.account().is_some_and(|it| !it.outcome.harms.is_empty());
         !matches!(self.cue.deed, Deed::Change(_) | Deed::AddNodes(_))
-            || self.cue.expect.is_some()
+            || self.has_passed().is_some()
             || has_harmed
     }
 
     /// Returns its warnings once it is over.
     #[must_use]
     pub fn warnings(&self) -> Vec<Warning> {
-        let Some(checked) = self.checked().filter(|checked| checked.holds) else {
-            let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
-            let unrepaired = self.repair_error.clone().map(Warning::RepairFailed);
-            return self.account_warning().into_iter().chain(unreached).chain(unrepaired).collect();
-        };
-
-        // The namespace explains why there was nothing to check.
-        if let Some(namespace) = &checked.unknown_namespace {
-            return vec![Warning::UnknownNamespace(namespace.clone())];
-        }
-        let after_failure = self.follows_failed_command.then_some(Warning::AfterFailedCommand);
-        checked.doubts.iter().cloned().map(Warning::Doubtful).chain(after_failure).collect()
+        let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
+        self.account_warning().into_iter().chain(unreached).collect()
     }
 
     /// Warns if `expected` limits requests, and they were measured although none reached the target.
@@ -597,13 +591,19 @@ impl Item {
             .then(|| Warning::Unreached(workload.name.clone()))
     }
 
-    /// Returns the warning of its account, unless its expectations show that this was intended.
+    /// Returns the warning of its account, unless that was intended or has failed an expectation.
     fn account_warning(&self) -> Option<Warning> {
         let warning = self.account().filter(|_| self.is_over())?.warning.clone()?;
-        let is_meant_to_fail = self.cue.expect.is_some_and(|expect| {
-            expect.recovered == Some(false) || expect.check_failed == Some(true)
-        });
-        (warning != Warning::StuckRollout || !is_meant_to_fail).then_some(warning)
+        let doubt = match warning {
+            Warning::StuckRollout => Unmeasured::Blocked,
+            Warning::NothingChanged => Unmeasured::NothingChanged,
+            Warning::StillWaiting => Unmeasured::StillWaiting,
+            _ => return Some(warning),
+        };
+
+        let is_intended = self.cue.expect.is_some_and(|expect| doubt.is_intended_by(&expect));
+        let is_reported = self.verdicts().iter().any(|verdict| verdict.measured == Err(doubt));
+        (!is_intended && !is_reported).then_some(warning)
     }
 
     /// One for each of its expectations. None is met before the account is complete.
@@ -611,7 +611,9 @@ impl Item {
     pub fn verdicts(&self) -> Vec<Verdict> {
         if matches!(self.cue.deed, Deed::Check(_)) {
             let measured = match self.checked() {
-                Some(checked) if checked.holds && checked.is_vacuous => Err(Unmeasured::EmptyList),
+                Some(checked) if checked.holds && !checked.doubts.is_empty() => {
+                    Err(Unmeasured::ProvesNothing)
+                }
                 Some(checked) => Ok(Figure::Flag(checked.holds)),
                 None => Err(Unmeasured::Unfinished),
             };
@@ -620,41 +622,55 @@ impl Item {
 
         let Some(expected) = &self.cue.expect else { return Vec::new() };
         let account = self.account().filter(|it| it.ending().is_some());
-        verdict::judge(expected, account, self.plan(), self.window)
-    }
-}
-
-/// kubectl names each object that it changes. What it runs elsewhere may be silent.
-fn no_change(command: &CommandRun) -> Option<NoChange> {
-    const VERBS: [&str; 13] = [
-        "annotate", "apply", "cordon", "delete", "drain", "label", "patch", "replace", "rollout",
-        "scale", "set", "taint", "uncordon",
-    ];
-    const UNCHANGED: [&str; 5] =
-        ["(no change)", " unchanged", " not labeled", " already cordoned", " already uncordoned"];
-    const SELECTORS: [&str; 4] = ["-l", "--selector", "--field-selector", "--all"];
-
-    let has_word = |words: &[&str]| command.line.split_whitespace().any(|it| words.contains(&it));
-    if !has_word(&VERBS) || has_word(&["exec", "ssh", "fault"]) || command.line.contains('>') {
-        return None;
-    }
-
-    let mut reason = None;
-    for line in command.output.lines().filter(|line| !line.starts_with("Warning")) {
-        if line.starts_with("No resources found") {
-            // What follows comes from another command on the same line, such as `&& kubectl get`.
-            return Some(NoChange::NothingMatched);
-        } else if UNCHANGED.iter().any(|ending| line.ends_with(ending)) {
-            reason.get_or_insert(NoChange::AlreadySet);
-        } else {
-            return None;
+        let mut verdicts = verdict::judge(expected, account, self.plan(), self.window);
+        if self.repair_error.is_some() && account.is_some() {
+            let of_commands = verdicts.iter_mut().filter(|verdict| verdict.cost == CHECK_FAILED);
+            of_commands.for_each(|verdict| verdict.measured = Ok(Figure::Flag(true)));
         }
+        verdicts
     }
 
-    // `kubectl set` prints nothing for an unchanged object, and fails if a named one is missing.
-    let is_selector = |word: &str| SELECTORS.iter().any(|flag| word.starts_with(flag));
-    let is_named = has_word(&["set"]) && !command.line.split_whitespace().any(is_selector);
-    reason.or(Some(if is_named { NoChange::AlreadySet } else { NoChange::NothingMatched }))
+    /// What it was told to do and has not done, unless it expects that.
+    #[must_use]
+    pub fn mishaps(&self) -> Vec<Mishap> {
+        if !self.is_of_experiment {
+            return Vec::new();
+        }
+        let check_failed = self.cue.expect.and_then(|expect| expect.check_failed);
+        let mut mishaps = Vec::new();
+
+        // With `checkFailed`, the expectation reports the command.
+        for command in self.commands.iter().filter(|_| check_failed.is_none()) {
+            if let Some(exit_code) = command.exit_code.filter(|code| *code != 0) {
+                mishaps.push(Mishap::CommandFailed { line: shortened(&command.line), exit_code });
+            }
+        }
+
+        if let (Deed::Change(lines), Some(last)) = (&self.cue.deed, self.commands.last())
+            && let Some(next) = lines.get(self.commands.len())
+            && self.is_final()
+            && last.exit_code.is_none()
+        {
+            mishaps.push(Mishap::CommandNotRun { line: shortened(next) });
+        }
+
+        // If the failure's own check has failed, `checkFailed: true` is about that.
+        let has_check_failed =
+            self.account().is_some_and(|account| account.outcome.has(&HarmKind::CommandFailed));
+        if check_failed.is_none() || has_check_failed {
+            mishaps.extend(self.repair_error.clone().map(|error| Mishap::RepairRefused { error }));
+        }
+        mishaps
+    }
+
+    /// `None` if it has neither expectations nor mishaps.
+    #[must_use]
+    pub fn has_passed(&self) -> Option<bool> {
+        if !self.mishaps().is_empty() {
+            return Some(false);
+        }
+        self.verdicts().iter().map(Verdict::is_met).reduce(|all, own| all && own)
+    }
 }
 
 /// Notes how the script of a failure or of its repair has ended. Returns `None` while it runs, and

@@ -2,6 +2,7 @@
 
 mod item;
 mod model;
+mod no_change;
 mod whole;
 
 use std::sync::Arc;
@@ -310,6 +311,12 @@ impl Programme {
     #[must_use]
     pub fn verdicts(&self) -> Vec<Verdict> {
         self.items.iter().flat_map(Item::verdicts).chain(self.verdicts_of_whole()).collect()
+    }
+
+    /// The verdicts by which variants are compared.
+    #[must_use]
+    pub fn scored_verdicts(&self) -> Vec<Verdict> {
+        self.verdicts().into_iter().filter(|verdict| !verdict.is_mark()).collect()
     }
 
     /// The requests that were lost, and that no entry is charged with.

@@ -1,6 +1,7 @@
 //! Finds where the cluster does not match what podlab has assumed of it, or what the file intends.
 
 use podlab_cluster::{Cluster, stand_ins};
+use podlab_engine::SortedMap;
 use podlab_explain::diagnosis::{Message, Subject};
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::assumptions::{
@@ -11,7 +12,7 @@ use podlab_scenario::format::ScenarioSpec;
 
 use crate::account::{Act, Warning};
 use crate::board::is_exceeded;
-use crate::recorder::cause_of;
+use crate::recorder::{Backend, cause_of};
 
 /// What podlab's traffic rests on. It is chosen at the start, and does not follow later changes.
 #[derive(Clone)]
@@ -82,6 +83,19 @@ pub(super) fn warnings_at_start(spec: &ScenarioSpec, cluster: &Cluster) -> Vec<W
         }));
     }
     warnings
+}
+
+/// Whether requests reach a placeholder of which a call is left out, because it failed at the start.
+pub(super) fn lacks_call(cluster: &Cluster, backends: &SortedMap<ObjectKey, Backend>) -> bool {
+    let conducts = stand_ins::assumed(cluster).unwrap_or_default();
+    let mut reached = backends.iter().filter(|(_, backend)| backend.is_reached);
+    reached.any(|(key, _)| {
+        conducts.iter().any(|conduct| {
+            conduct.workload == key.name
+                && conduct.namespace == key.namespace
+                && !conduct.unanswered.is_empty()
+        })
+    })
 }
 
 /// What *why* says of a name that does not resolve.

@@ -5,6 +5,7 @@ use podlab_engine::SortedSet;
 use podlab_network::{Load, Outcome};
 
 use super::item::Item;
+use super::model;
 use crate::account::{Account, Act, HarmKind, Measure, Unmeasured, accounts, latency};
 use crate::recorder::{Findings, Recorder};
 use crate::recording::Ailment;
@@ -12,10 +13,12 @@ use crate::recording::Ailment;
 /// That of one act which stands for the whole timeline.
 pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) -> Account {
     let recording = &recorder.recording;
+    let lacks_call = model::lacks_call(cluster, &recorder.backends(cluster));
     let act = Act {
         started_at: recording.from,
         at: recording.from,
         done_at: Some(recording.from),
+        lacks_call,
         ..Act::default()
     };
     let mut whole = accounts(recorder, &[act], &mut Findings::default(), cluster, true)
@@ -65,9 +68,9 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         .filter(|it| matches!(it.kind, HarmKind::DataLost | HarmKind::CommandFailed));
     outcome.harms.extend(of_commands.cloned());
 
-    // Only an entry knows whether it was meant to block its rollout.
-    whole.doubt =
-        items.iter().find_map(doubt).or(whole.doubt.filter(|it| *it != Unmeasured::Blocked));
+    // Only an entry knows whether it was meant to block its rollout, and what it is waiting for.
+    whole.doubts.retain(|doubt| !matches!(doubt, Unmeasured::Blocked | Unmeasured::StillWaiting));
+    whole.doubts.splice(..0, items.iter().flat_map(doubts));
     whole.is_running = items.iter().filter_map(Item::account).any(|it| it.is_running);
     whole
 }
@@ -86,13 +89,20 @@ pub(super) fn late_timeouts(cluster: &Cluster) -> u64 {
     late
 }
 
-fn doubt(item: &Item) -> Option<Unmeasured> {
+/// The doubts about an entry that extend to the whole run.
+fn doubts(item: &Item) -> Vec<Unmeasured> {
     if item.error().is_some() {
-        return Some(Unmeasured::CommandFailed);
+        return vec![Unmeasured::CommandFailed];
     }
-    let is_meant = item
-        .cue
-        .expect
-        .is_some_and(|it| it.check_failed == Some(true) || it.recovered == Some(false));
-    item.account()?.doubt.filter(|_| !is_meant && !item.only_looks())
+    let Some(account) = item.account().filter(|_| !item.only_looks()) else { return Vec::new() };
+
+    let mut doubts = account.doubts.clone();
+    if let Some(expected) = &item.cue.expect {
+        doubts.retain(|doubt| !doubt.is_intended_by(expected));
+    }
+    // A needless command that names no workload, such as an uncordon, was not meant as a rollout.
+    if account.focus.is_none() {
+        doubts.retain(|doubt| *doubt != Unmeasured::NothingChanged);
+    }
+    doubts
 }

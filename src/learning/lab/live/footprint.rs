@@ -4,14 +4,14 @@
 
 use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::fault::opposite;
-use podlab_cluster::workstation::RunElsewhere;
 use podlab_cluster::{Cluster, ControlPlaneProblem, Fault};
-use podlab_engine::{CauseId, SortedSet};
+use podlab_engine::SortedSet;
 use podlab_etcd::Revision;
-use podlab_explain::{CauseDetail, CauseVerb};
+use podlab_explain::CauseDetail;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use serde_json::{Value, json};
 
+use crate::recorder::is_by_command;
 use crate::recording::{Ailment, Recording, State, Subject};
 
 /// Something that a command on the workstation has done.
@@ -101,13 +101,6 @@ impl Changes {
         }
         changes
     }
-}
-
-fn is_by_command(cluster: &Cluster, write: CauseId) -> bool {
-    let trace = cluster.trace();
-    let Some(parent) = trace.get(write).map(|cause| cause.parent) else { return false };
-    trace.get(parent).is_some_and(|cause| CauseVerb::Run.is_of(cause))
-        && trace.detail::<RunElsewhere>(parent).is_none()
 }
 
 impl Footprint {

@@ -45,6 +45,14 @@ pub(crate) fn actions(cluster: &Cluster, seen: usize) -> impl Iterator<Item = Ac
     })
 }
 
+/// Whether a command on the workstation has made this write.
+pub(crate) fn is_by_command(cluster: &Cluster, write: CauseId) -> bool {
+    let trace = cluster.trace();
+    let Some(parent) = trace.get(write).map(|cause| cause.parent) else { return false };
+    trace.get(parent).is_some_and(|cause| CauseVerb::Run.is_of(cause))
+        && trace.detail::<RunElsewhere>(parent).is_none()
+}
+
 /// Reads the causes that are about Pods.
 pub(super) struct Reader<'a> {
     pub(super) cluster: &'a Cluster,

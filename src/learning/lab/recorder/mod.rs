@@ -27,7 +27,7 @@ use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_explain::diagnosis::stand_in_images;
 use podlab_model::{Kind, ObjectKey, Pod};
 
-pub(crate) use causes::{Action, actions};
+pub(crate) use causes::{Action, actions, is_by_command};
 pub use findings::is_troubled;
 pub(crate) use findings::{Finding, Findings, cause_of, diagnosis_of, first_trouble, trouble_in};
 pub(crate) use machines::toleration_of;
@@ -111,6 +111,11 @@ impl Recorder {
     /// The faults and commands that the next observation will pass.
     pub(crate) fn new_actions(&self, cluster: &Cluster) -> Vec<Action> {
         actions(cluster, self.cursor.causes).collect()
+    }
+
+    /// How much of the trace it has read.
+    pub(crate) fn causes_seen(&self) -> usize {
+        self.cursor.causes
     }
 
     /// Adds what somebody has done, or what has come of a command.

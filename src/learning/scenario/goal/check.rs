@@ -1,9 +1,8 @@
 //! Evaluates a check once, and reports what the cluster has where it fails.
 
 use podlab_cluster::Cluster;
-use podlab_model::{Kind, ObjectKey};
 
-use super::breakdown::{Breakdown, PartValue, conditions, last_call};
+use super::breakdown::{Breakdown, PartValue, conditions};
 use super::doubt::{self, Doubt};
 use super::expression::Expression;
 use super::field::Reading;
@@ -14,11 +13,7 @@ use crate::{Lesson, Unmet};
 #[derive(Clone, Debug)]
 pub struct Checked {
     pub holds: bool,
-    /// Whether it asks something of all elements of a list that is empty, as after a typo in a label.
-    pub is_vacuous: bool,
-    /// A namespace that it names, and that does not exist.
-    pub unknown_namespace: Option<String>,
-    /// Why it may prove nothing, if it holds.
+    /// Why it proves nothing if it holds, or else its typos.
     pub doubts: Vec<Doubt>,
     /// Its parts, each as `SOURCE: VALUE`.
     pub values: Vec<String>,
@@ -54,9 +49,7 @@ pub fn evaluate(
         Check::Expression(source) => evaluate_expression(source, &expression, resolver, hide)?,
         Check::Conditions(conditions) => evaluate_conditions(conditions, resolver, hide),
     };
-    if checked.holds && !checked.is_vacuous {
-        checked.doubts = doubt::about(&expression, resolver, lesson.scenario());
-    }
+    checked.doubts = doubt::about(&expression, checked.holds, resolver, lesson.scenario());
     Ok(checked)
 }
 
@@ -99,12 +92,8 @@ fn evaluate_conditions(
         };
         format!("`{object} {}`: {value}", field.as_deref().unwrap_or("status"))
     });
-    let mut namespaces =
-        conditions.iter().filter_map(|condition| condition.target.namespace.clone());
     Checked {
         holds: violations.is_empty(),
-        is_vacuous: false,
-        unknown_namespace: namespaces.find(|name| !has_namespace(resolver.cluster, name)),
         doubts: Vec::new(),
         values: values.collect(),
         violations,
@@ -125,10 +114,6 @@ fn violation(condition: &Condition, resolver: &Resolver<'_>) -> Violation {
     }
 }
 
-fn has_namespace(cluster: &Cluster, name: &str) -> bool {
-    cluster.object(&ObjectKey::new(Kind::Namespace, "", name)).is_some()
-}
-
 fn evaluate_expression(
     source: &str,
     expression: &Expression,
@@ -147,12 +132,6 @@ fn evaluate_expression(
     };
 
     let conditions = conditions(source);
-    let is_vacuous = conditions.iter().any(|condition| {
-        let Some((list, "all", _)) = last_call(condition) else { return false };
-        Expression::compile(&format!("{list}.size()"))
-            .is_ok_and(|it| it.value(resolver) == PartValue::Number(0))
-    });
-
     let breakdown = Breakdown::of_expressions(&conditions);
     let parts = breakdown.parts(resolver).into_iter();
     let telling =
@@ -163,32 +142,5 @@ fn evaluate_expression(
         }
         format!("`{}`: {}", hide(part.source), part.value)
     });
-    let unknown_namespace =
-        namespaces_in(source).find(|name| !has_namespace(resolver.cluster, name)).map(hide);
-    Ok(Checked {
-        holds,
-        is_vacuous,
-        unknown_namespace,
-        doubts: Vec::new(),
-        values: values.collect(),
-        violations: Vec::new(),
-    })
-}
-
-/// The namespaces that the expression passes as literals to functions that read objects.
-fn namespaces_in(source: &str) -> impl Iterator<Item = &str> {
-    source.match_indices('(').filter_map(|(place, _)| {
-        let function = source[..place].rsplit(|letter: char| !letter.is_alphanumeric()).next()?;
-        let mut literals =
-            source[place + 1..].split(')').next()?.split(',').map(|argument| {
-                argument.trim().strip_prefix(['\'', '"'])?.strip_suffix(['\'', '"'])
-            });
-
-        let kind = match function {
-            "get" | "list" | "exists" => Kind::from_word(literals.next()??)?,
-            "exits" => Kind::Pod,
-            plural => Kind::from_word(plural)?,
-        };
-        literals.next()?.filter(|name| kind.is_namespaced() && !name.is_empty())
-    })
+    Ok(Checked { holds, doubts: Vec::new(), values: values.collect(), violations: Vec::new() })
 }

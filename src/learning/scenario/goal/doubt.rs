@@ -1,4 +1,4 @@
-//! Explains why a check that holds may prove nothing: there was nothing to check, or its value
+//! Explains why a check proves nothing: there was nothing to check, it has a typo, or its value
 //! cannot occur.
 //!
 //! Plain checks compile to expressions, so both are inspected in the same way.
@@ -15,11 +15,11 @@ use super::breakdown::PartValue;
 use super::call::{Argument, Call, PodFilter};
 use super::expression::Expression;
 use super::field::{Field, Reading, pods_of};
-use super::namesake;
 use super::possible_values::{self, CORDONED, comparison};
 use super::resolver::Resolver;
 use super::syntax::{Macro, Subject, kind_of, lookup, operation, tested_for_existence, unfiltered};
 use super::target::{Lookup, Target};
+use super::{namesake, typos};
 use crate::Scenario;
 
 /// Loops multiply the parts of an expression. The parts after this many are not inspected.
@@ -30,6 +30,10 @@ const PARTS_MAX: usize = 500;
 pub enum Doubt {
     /// It compares a field with a value that the field never has.
     ImpossibleValue { value: String, meant: Option<String> },
+    /// It names a namespace that has never existed.
+    UnknownNamespace { name: String, meant: Option<String> },
+    /// It uses a name that occurs nowhere else, and that resembles one which does.
+    Misspelt { name: String, meant: String },
     /// It compares base64 data with plain text.
     NotBase64,
     /// It reads a Secret's `stringData`, which is never stored.
@@ -46,16 +50,22 @@ pub enum Doubt {
     EmptyList,
 }
 
-/// Returns the doubts about an expression that is true.
+/// Returns the doubts about an expression. If it does not hold, these are only its typos.
 pub(super) fn about(
     expression: &Expression,
+    holds: bool,
     resolver: &Resolver<'_>,
     scenario: &Scenario,
 ) -> Vec<Doubt> {
-    let mut inspection =
-        Inspection { expression, resolver, scenario, bindings: Vec::new(), parts: 0 };
     let mut found = expression.impossible_values();
-    found.extend(expression.trees().flat_map(|tree| inspection.doubts(tree, true)));
+    found.extend(typos::in_cluster(expression, resolver, scenario));
+
+    // A typo explains why there was nothing to check.
+    if holds && found.is_empty() {
+        let mut inspection =
+            Inspection { expression, resolver, scenario, bindings: Vec::new(), parts: 0 };
+        found.extend(expression.trees().flat_map(|tree| inspection.doubts(tree, true)));
+    }
 
     let mut distinct = Vec::new();
     for doubt in found {

@@ -131,7 +131,7 @@ impl Expression {
     pub(crate) fn impossible_values(&self) -> Vec<Doubt> {
         let mut doubts = Vec::new();
         for tree in self.trees() {
-            possible_values::collect(tree, &[], &mut doubts);
+            possible_values::collect(tree, &mut doubts);
         }
         doubts
     }

@@ -10,7 +10,7 @@
 //! Reading order: [`expression`], `environment`, `functions`, [`call`], `type_check`, [`observed_objects`],
 //! `object_value`, [`container_exit`], `scripts`, `rights`, `resolver`, [`cached_expression`], [`breakdown`],
 //! `mismatch`, `demands`, `looked_at`. Plain checks use `target`, `field` and [`check`].
-//! `doubt` finds the checks that prove nothing, with `syntax`, `possible_values`, `namesake` and `without_pods`.
+//! `doubt` finds the checks that prove nothing, with `syntax`, `possible_values`, `typos`, `namesake` and `without_pods`.
 
 pub mod breakdown;
 pub mod cached_expression;
@@ -20,6 +20,7 @@ pub mod container_exit;
 mod demands;
 mod doubt;
 mod environment;
+mod event_reasons;
 pub mod expression;
 pub(crate) mod field;
 mod functions;
@@ -37,6 +38,7 @@ mod scripts;
 mod syntax;
 pub(crate) mod target;
 mod type_check;
+pub(crate) mod typos;
 mod without_pods;
 
 pub use breakdown::{Breakdown, Part, PartValue};

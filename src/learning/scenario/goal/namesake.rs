@@ -34,18 +34,7 @@ pub(crate) fn find(
         .into_iter()
         .find(|key| *key.name == target.name && is_near(key) && is_confusable(target, key.kind))?;
 
-    let spec = scenario.spec();
-    let scripts = spec.solutions.iter().map(|solution| &solution.run);
-    let scripts = Vec::from_iter(scripts.chain(spec.wrong.iter().map(|wrong| &wrong.run)));
-    let sources = json!([
-        spec.manifests,
-        spec.snapshot,
-        spec.files,
-        spec.timeline,
-        scenario.setups(),
-        scripts
-    ]);
-    if target.kinds().into_iter().any(|kind| may_create(&sources, kind, &target.name)) {
+    if target.kinds().into_iter().any(|kind| is_created(scenario, kind, &target.name)) {
         return None;
     }
 
@@ -60,6 +49,42 @@ pub(super) fn is_confusable(target: &Target, other: Kind) -> bool {
     match target.kind {
         Some(kind) => kind != other && runs_containers(kind) && runs_containers(other),
         None => !target.kinds().contains(&other) && !INCIDENTAL_KINDS.contains(&other.name()),
+    }
+}
+
+/// Whether a manifest, a file or a command of the scenario appears to create this object.
+pub(super) fn is_created(scenario: &Scenario, kind: Kind, name: &str) -> bool {
+    may_create(&sources(scenario), kind, name)
+}
+
+/// Whether a manifest, a file or a command of the scenario contains this name as a whole word.
+pub(super) fn is_mentioned(scenario: &Scenario, name: &str) -> bool {
+    mentions(&sources(scenario), name)
+}
+
+/// Everything that changes the cluster, without the checks and the story.
+fn sources(scenario: &Scenario) -> Value {
+    let spec = scenario.spec();
+    let scripts = spec.solutions.iter().map(|solution| &solution.run);
+    let scripts = Vec::from_iter(scripts.chain(spec.wrong.iter().map(|wrong| &wrong.run)));
+    json!([spec.manifests, spec.snapshot, spec.files, spec.timeline, scenario.setups(), scripts])
+}
+
+fn mentions(source: &Value, name: &str) -> bool {
+    let has_word = |text: &str| {
+        text.match_indices(name).any(|(start, _)| {
+            !text[..start].ends_with(char::is_alphanumeric)
+                && !text[start + name.len()..].starts_with(char::is_alphanumeric)
+        })
+    };
+
+    match source {
+        Value::String(text) => has_word(text),
+        Value::Array(items) => items.iter().any(|item| mentions(item, name)),
+        Value::Object(fields) => {
+            fields.iter().any(|(key, field)| key == name || mentions(field, name))
+        }
+        _ => false,
     }
 }
 

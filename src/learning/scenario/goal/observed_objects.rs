@@ -25,6 +25,8 @@ pub struct ObservedObjects {
     changed: SortedMap<Kind, Revision>,
     exits: ContainerExits,
     exits_changed: Revision,
+    /// Every namespace that has existed, including deleted ones.
+    namespaces: Arc<SortedSet<String>>,
     /// The last revision that changed anything but a Lease, of which one is always being renewed.
     pub(super) any_changed: Revision,
     /// The workstation's files as they were last seen, and how often they have changed.
@@ -58,6 +60,10 @@ impl ObservedObjects {
     #[must_use]
     pub fn exits(&self) -> &ContainerExits {
         &self.exits
+    }
+
+    pub(super) fn namespaces(&self) -> &SortedSet<String> {
+        &self.namespaces
     }
 
     /// A copy that also has what this expression reads.
@@ -110,6 +116,11 @@ impl ObservedObjects {
             }
         }
 
+        let namespaces = storage_key::range(Kind::Namespace, "");
+        for namespace in store.iter(&namespaces).filter_map(|entry| Stored::read(entry)) {
+            Arc::make_mut(&mut self.namespaces).insert(namespace.name().to_owned());
+        }
+
         // Exits are recorded even if no goal lists Pods.
         let pods = storage_key::range(Kind::Pod, "");
         for object in store.iter(&pods).filter_map(|entry| Stored::read(entry)) {
@@ -121,6 +132,12 @@ impl ObservedObjects {
         let kind = event.current.iter().chain(&event.previous).find_map(|entry| entry.value.kind());
         if kind != Some(Kind::Lease) {
             self.any_changed = event.revision;
+        }
+
+        if kind == Some(Kind::Namespace)
+            && let Some(namespace) = event.current.as_deref().and_then(Stored::read)
+        {
+            Arc::make_mut(&mut self.namespaces).insert(namespace.name().to_owned());
         }
 
         let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else {

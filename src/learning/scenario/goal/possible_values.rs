@@ -9,8 +9,8 @@ use podlab_model::{Kind, suggest};
 use super::call::Argument;
 use super::doubt::Doubt;
 use super::field::Field;
-use super::syntax::{Macro, Subject, Variable, kind_of, operation};
-use super::type_check::{literal, subexpressions};
+use super::syntax::{Subject, Variable, fields_of, operation, origin, visit};
+use super::type_check::literal;
 use crate::failure::BARE_KINDS;
 
 /// What follows the STATUS of a cordoned node.
@@ -52,8 +52,21 @@ const POD_STATUSES: &str = "Pending Running Completed Failed Unknown Terminating
     SysctlForbidden UnexpectedAdmissionError TopologyAffinityError PodOSNotSupported \
     PodOSSelectorNodeLabelDoesNotMatch";
 
+/// The `terminated.reason` of a container.
+const EXIT_REASONS: [&str; 8] = [
+    "Completed",
+    "Error",
+    "OOMKilled",
+    "StartError",
+    "ContainerCannotRun",
+    "ContainerStatusUnknown",
+    "RestartingAllContainers",
+    "Unknown",
+];
+
 /// The fields with a fixed set of values, by their JSON pointers.
-const CHOICES: [(Kind, &str, &[&str]); 10] = [
+const CHOICES: [(Kind, &str, &[&str]); 11] = [
+    (Kind::Event, "/type", &["Normal", "Warning"]),
     (Kind::Pod, "/status/phase", &["Pending", "Running", "Succeeded", "Failed", "Unknown"]),
     (Kind::Pod, "/status/qosClass", &["Guaranteed", "Burstable", "BestEffort"]),
     (Kind::Pod, "/spec/restartPolicy", &["Always", "OnFailure", "Never"]),
@@ -78,28 +91,34 @@ const CHOICES: [(Kind, &str, &[&str]); 10] = [
 const ENCODED_KEY_LENGTH_MIN: usize = 24;
 
 /// Adds a doubt for each comparison in `expression` with a value that cannot occur.
-pub(super) fn collect<'e>(
-    expression: &'e IdedExpr,
-    variables: &[Variable<'e>],
-    doubts: &mut Vec<Doubt>,
-) {
-    if let Expr::Comprehension(expanded) = &expression.expr {
-        let (name, source, body) = match Macro::of(expanded) {
-            Macro::Bind => (&expanded.accu_var, &expanded.accu_init, &expanded.result),
-            _ => (&expanded.iter_var, &expanded.iter_range, &expanded.loop_step),
-        };
-        collect(source, variables, doubts);
-        let inner = [variables, &[(name.as_str(), kind_of(source, variables))]].concat();
-        return collect(body, &inner, doubts);
-    }
+pub(super) fn collect(expression: &IdedExpr, doubts: &mut Vec<Doubt>) {
+    visit(expression, &[], &mut |part, variables| {
+        let Some((operand, values)) = comparison(part) else { return };
 
-    if let Some((operand, values)) = comparison(expression)
-        && let Some(subject) = Subject::of(operand, variables)
-    {
-        doubts.extend(values.iter().filter_map(|value| impossibility(&subject, value)));
-    }
-    for part in subexpressions(&expression.expr) {
-        collect(part, variables, doubts);
+        if let Some(reasons) = container_reasons(operand, variables) {
+            let unset = Subject::of(operand, variables).and_then(|subject| subject.default);
+            doubts.extend(values.iter().filter_map(|value| match value {
+                Argument::Text(reason) if unset.as_ref() != Some(value) => {
+                    not_among(reason, &reasons)
+                }
+                _ => None,
+            }));
+        } else if let Some(subject) = Subject::of(operand, variables) {
+            doubts.extend(values.iter().filter_map(|value| impossibility(&subject, value)));
+        }
+    });
+}
+
+/// If the operand is the reason why a container exited or waits, returns the values that it can have.
+fn container_reasons(operand: &IdedExpr, variables: &[Variable<'_>]) -> Option<Vec<&'static str>> {
+    let is_exit = matches!(operation(origin(operand, variables).0), Some(("exits", _)));
+    let fields = fields_of(operand, variables);
+
+    match Vec::from_iter(fields.iter().map(String::as_str))[..] {
+        ["reason"] if is_exit => Some(EXIT_REASONS.to_vec()),
+        [.., "terminated", "reason"] => Some(EXIT_REASONS.to_vec()),
+        [.., "waiting", "reason"] => Some(POD_STATUSES.split_whitespace().collect()),
+        _ => None,
     }
 }
 

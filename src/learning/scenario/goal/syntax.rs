@@ -7,7 +7,7 @@ use podlab_model::Kind;
 use super::call::{Argument, Call};
 use super::field::Field;
 use super::target::Target;
-use super::type_check::literal;
+use super::type_check::{literal, subexpressions};
 
 /// The macro that a loop was written as.
 pub(super) enum Macro<'e> {
@@ -18,8 +18,13 @@ pub(super) enum Macro<'e> {
     Other,
 }
 
-/// A loop variable, and the kind of its objects if that is known.
-pub(super) type Variable<'e> = (&'e str, Option<Kind>);
+/// A variable of a loop or of `cel.bind`.
+#[derive(Clone, Copy)]
+pub(super) struct Variable<'e> {
+    name: &'e str,
+    /// The list or the value that it comes from.
+    source: &'e IdedExpr,
+}
 
 /// The field that an expression reads.
 pub(super) struct Subject {
@@ -90,23 +95,73 @@ pub(super) fn unfiltered(list: &IdedExpr) -> &IdedExpr {
     }
 }
 
-/// Returns the kind of an object, or of the objects in a list.
-pub(super) fn kind_of(expression: &IdedExpr, variables: &[Variable<'_>]) -> Option<Kind> {
-    let expression = unfiltered(expression);
-    if let Expr::Ident(name) = &expression.expr {
-        return variables.iter().rfind(|(own, _)| own == name)?.1;
+/// Calls `visitor` with each part of an expression, and the variables in scope there.
+pub(super) fn visit<'e>(
+    expression: &'e IdedExpr,
+    variables: &[Variable<'e>],
+    visitor: &mut dyn FnMut(&'e IdedExpr, &[Variable<'e>]),
+) {
+    if let Expr::Comprehension(expanded) = &expression.expr {
+        let (name, source, body) = match Macro::of(expanded) {
+            Macro::Bind => (&expanded.accu_var, &expanded.accu_init, &expanded.result),
+            _ => (&expanded.iter_var, &expanded.iter_range, &expanded.loop_step),
+        };
+        visit(source, variables, visitor);
+        return visit(body, &[variables, &[Variable { name, source }]].concat(), visitor);
     }
 
-    match operation(expression)? {
+    visitor(expression, variables);
+    for part in subexpressions(&expression.expr) {
+        visit(part, variables, visitor);
+    }
+}
+
+/// Splits an expression into the call that its value comes from, and the fields that lead from there
+/// to the value. It follows variables, filters and list indices.
+pub(super) fn origin<'e>(
+    expression: &'e IdedExpr,
+    variables: &[Variable<'e>],
+) -> (&'e IdedExpr, Vec<String>) {
+    let expression = unfiltered(expression);
+    if let Expr::Ident(name) = &expression.expr
+        && let Some(place) = variables.iter().rposition(|variable| variable.name == name)
+    {
+        return origin(variables[place].source, &variables[..place]);
+    }
+
+    if let Some((outer, field)) = selection(expression) {
+        let (call, mut fields) = origin(outer, variables);
+        fields.push(field);
+        return (call, fields);
+    }
+    match operation(expression) {
+        Some((INDEX, [list, index])) if matches!(literal(index), Some(Argument::Number(_))) => {
+            origin(list, variables)
+        }
+        _ => (expression, Vec::new()),
+    }
+}
+
+/// Returns the kind of an object, or of the objects in a list.
+pub(super) fn kind_of(expression: &IdedExpr, variables: &[Variable<'_>]) -> Option<Kind> {
+    let (call, fields) = origin(expression, variables);
+    match operation(call).filter(|_| fields.is_empty())? {
         ("get" | "list", [kind, ..]) => match literal(kind)? {
             Argument::Text(word) => Kind::from_word(&word),
             Argument::Number(_) => None,
         },
-        (INDEX, [list, index]) if matches!(literal(index), Some(Argument::Number(_))) => {
-            kind_of(list, variables)
-        }
+        ("quota", _) => Some(Kind::ResourceQuota),
         (name, _) => Kind::all().find(|kind| kind.plural() == name),
     }
+}
+
+/// Returns the names of the fields that an expression reads, from the outermost, in a plain check too.
+pub(super) fn fields_of(expression: &IdedExpr, variables: &[Variable<'_>]) -> Vec<String> {
+    let (call, fields) = origin(expression, variables);
+    let Some(Call::Field { field, .. }) = lookup(call) else { return fields };
+
+    let pointer = field.pointer().unwrap_or_default();
+    pointer.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect()
 }
 
 impl Subject {

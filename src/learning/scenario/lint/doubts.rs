@@ -4,7 +4,7 @@
 use podlab_model::{Kind, ObjectKey};
 
 use super::{Lint, Stage};
-use crate::goal::{Doubt, Expression, namesake};
+use crate::goal::{Doubt, Expression, namesake, typos};
 
 impl Lint<'_> {
     pub(super) fn doubts(&mut self, has_definitions: bool) {
@@ -18,6 +18,7 @@ impl Lint<'_> {
             }
 
             let mut doubts = expression.impossible_values();
+            doubts.extend(typos::in_text(expression, scenario));
             if has_definitions && (is_check || at.contains("/goal/")) {
                 let find = |target| namesake::find(&target, objects.iter().cloned(), scenario);
                 doubts.extend(expression.absences().filter_map(find));
@@ -65,6 +66,9 @@ fn wording(doubt: Doubt) -> Option<(String, Option<String>)> {
             format!("the value `{value}` can never occur here"),
             meant.map(|meant| format!("did you mean `{meant}`?")),
         ),
+        Doubt::Misspelt { name, meant } => {
+            (format!("`{name}` looks misspelt"), Some(format!("did you mean `{meant}`?")))
+        }
         Doubt::NotBase64 => (
             "this compares base64 data with plain text".to_owned(),
             Some("encode the value: printf %s VALUE | base64".to_owned()),
@@ -77,7 +81,8 @@ fn wording(doubt: Doubt) -> Option<(String, Option<String>)> {
             format!("`{object}` is always absent, because it does not refer to {found}"),
             Some(format!("did you mean {found}?")),
         ),
-        Doubt::OtherStatus { .. }
+        Doubt::UnknownNamespace { .. }
+        | Doubt::OtherStatus { .. }
         | Doubt::NoPods { .. }
         | Doubt::NotStarted { .. }
         | Doubt::EmptyList => return None,

@@ -258,7 +258,7 @@ fn a_step_and_the_ending_fit_any_size() {
 /// All that `podlab run` reports about a timeline.
 fn figures(played: &Programme) -> Vec<String> {
     let locale = Locale::new(Language::English);
-    let mut sentences = results::headline(&locale, played);
+    let mut sentences = results::headline(&locale, &podlab_lab::RunVerdict::of(played, None));
     sentences.extend(results::ending(&locale, played));
     for item in &played.items {
         sentences.extend(results::brief(&locale, played, item).concat());

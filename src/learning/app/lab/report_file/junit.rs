@@ -1,35 +1,27 @@
-//! The expectations of an experiment as JUnit XML, with one case for each.
+//! The verdict of an experiment as JUnit XML.
 
 use podlab_engine::SortedSet;
-use podlab_lab::{Programme, Verdict};
+use podlab_lab::{RunStatus, RunVerdict};
 
 use super::MARK;
 use crate::handout::html;
-use crate::lab::results::{self, Summary};
+use crate::lab::results::CaseText;
 use crate::lab::standing;
 use crate::locale::Locale;
 
 struct Case {
     name: String,
-    ending: Ending,
+    status: RunStatus,
     detail: String,
 }
 
-#[derive(PartialEq, Eq)]
-enum Ending {
-    Passed,
-    Failure,
-    /// The entry could not happen.
-    Error,
-}
-
-/// Each warning is a case too, which fails if `is_strict`.
 #[must_use]
-pub fn of(locale: &Locale, played: &Programme, warnings: &[String], is_strict: bool) -> String {
-    let mut cases = cases(locale, played);
-    for warning in warnings {
-        let ending = if is_strict { Ending::Failure } else { Ending::Passed };
-        cases.push(Case { name: warning.clone(), ending, detail: warning.clone() });
+pub fn of(locale: &Locale, verdict: &RunVerdict<'_>) -> String {
+    let played = verdict.played;
+    let mut cases = Vec::new();
+    for case in &verdict.cases {
+        let CaseText { name, detail } = CaseText::of(locale, played, case);
+        cases.push(Case { name, status: verdict.status_of(case), detail });
     }
 
     // Jenkins rejects a report without test cases.
@@ -37,7 +29,7 @@ pub fn of(locale: &Locale, played: &Programme, warnings: &[String], is_strict: b
         let detail = standing::sentence(locale, played.recording()).text;
         cases.push(Case {
             name: locale.text("experiment-whole-run"),
-            ending: Ending::Passed,
+            status: RunStatus::Passed,
             detail,
         });
     }
@@ -48,13 +40,13 @@ pub fn of(locale: &Locale, played: &Programme, warnings: &[String], is_strict: b
 #[must_use]
 pub fn of_error(locale: &Locale, suite: &str, error: &str) -> String {
     let name = locale.text("experiment-whole-run");
-    document(suite, vec![Case { name, ending: Ending::Error, detail: error.to_owned() }])
+    document(suite, vec![Case { name, status: RunStatus::Invalid, detail: error.to_owned() }])
 }
 
 fn document(suite: &str, cases: Vec<Case>) -> String {
     let suite = escaped(suite);
-    let [failures, errors] = [Ending::Failure, Ending::Error]
-        .map(|ending| cases.iter().filter(|it| it.ending == ending).count());
+    let [failures, errors] = [RunStatus::Failed, RunStatus::Invalid]
+        .map(|status| cases.iter().filter(|it| it.status == status).count());
     let counts = format!(
         r#"name="{suite}" tests="{}" failures="{failures}" errors="{errors}""#,
         cases.len()
@@ -66,44 +58,14 @@ fn document(suite: &str, cases: Vec<Case>) -> String {
     let mut names = SortedSet::new();
     for case in cases {
         let (name, detail) = (unique(&escaped(&case.name), &mut names), escaped(&case.detail));
-        let content = match case.ending {
-            Ending::Passed => format!("<system-out>{detail}</system-out>"),
-            Ending::Failure => format!(r#"<failure message="{detail}">{detail}</failure>"#),
-            Ending::Error => format!(r#"<error message="{detail}">{detail}</error>"#),
+        let content = match case.status {
+            RunStatus::Passed => format!("<system-out>{detail}</system-out>"),
+            RunStatus::Failed => format!(r#"<failure message="{detail}">{detail}</failure>"#),
+            RunStatus::Invalid => format!(r#"<error message="{detail}">{detail}</error>"#),
         };
         xml += &format!("<testcase classname=\"{suite}\" name=\"{name}\">{content}</testcase>\n");
     }
     xml + "</testsuite>\n</testsuites>\n"
-}
-
-fn cases(locale: &Locale, played: &Programme) -> Vec<Case> {
-    let case = |place: &str, verdict: &Verdict| Case {
-        name: format!("{place}: {}", results::expectation(locale, verdict)),
-        ending: if verdict.is_met() { Ending::Passed } else { Ending::Failure },
-        detail: results::verdict_sentence(locale, verdict).text,
-    };
-
-    let mut cases = Vec::new();
-    for item in &played.items {
-        let Summary { name, target, .. } = Summary::of(locale, item);
-        let place = format!("{} {name} {target}", results::clock(item)).trim_end().to_owned();
-        let detail = Vec::from_iter(
-            results::report(locale, played, item).result.into_iter().map(|it| it.text),
-        )
-        .join("\n");
-        if item.error().is_some() {
-            cases.push(Case { name: place, ending: Ending::Error, detail });
-        } else if item.checked().is_some() {
-            let name = format!("{} {}", results::clock(item), results::title(locale, played, item));
-            cases.push(Case { name, detail, ..case(&place, &item.verdicts()[0]) });
-        } else {
-            cases.extend(item.verdicts().iter().map(|it| case(&place, it)));
-        }
-    }
-    cases.extend(
-        played.verdicts_of_whole().iter().map(|it| case(&locale.text("experiment-whole-run"), it)),
-    );
-    cases
 }
 
 /// GitLab shows only the first of several cases with the same name.

@@ -5,6 +5,7 @@ pub mod junit;
 mod page;
 
 use podlab_cluster::Cluster;
+use podlab_lab::RunVerdict;
 use podlab_lab::recording::{Period, Recording};
 use podlab_lab::variants::Variants;
 use podlab_lab::{Account, Programme};
@@ -20,6 +21,7 @@ use super::table::Table;
 use super::time_chart::{Frame, Mark, TimeChart};
 use super::variants::Rows;
 use super::{assumptions, closing, headline, overview, results, variants, words};
+use crate::lab::verdict;
 use crate::locale::{Locale, LocaleExt};
 use crate::symbols::Meaning;
 
@@ -39,7 +41,7 @@ pub fn of_experiment<'l>(
     let mut page = Page::new(
         locale,
         locale.read(&played.scenario.spec().title),
-        results::conclusion(locale, played),
+        verdict::conclusion(locale, &RunVerdict::of(played, compared)),
     );
     let mut cluster = overview::sentences(locale, &played.scenario, start);
     cluster.extend(overview::troubles(locale, start));

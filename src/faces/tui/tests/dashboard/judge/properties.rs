@@ -267,8 +267,7 @@ pub(super) fn of_saved_session(rows: &[Row], saved: &str, session: &Session) -> 
         }
         let programme = repeat(rows, saved, session, seed, delay);
         // A user presses 0 again if a write times out, but a timeline tries only once.
-        let mut warnings = programme.items.iter().flat_map(Item::warnings);
-        if warnings.any(|warning| matches!(warning, Warning::RepairFailed(_))) {
+        if programme.items.iter().any(|item| item.repair_error.is_some()) {
             continue;
         }
         is_compared = true;
