@@ -81,20 +81,16 @@ fn a_scenario_of_an_installed_package_is_not_the_users() {
 
 #[slow]
 #[test]
-fn a_file_that_cannot_be_read_is_named_with_the_reason() {
+fn a_file_that_cannot_be_read_is_an_error_that_names_the_reason() {
     type Create = fn(&Path);
-    let cases: [(Create, &str, i32); 4] = [
-        (|path| symlink("gone.yaml", path).unwrap(), "gone.yaml", 0),
-        (|path| symlink("bad.yaml", path).unwrap(), "symbolic links", 2),
-        (|path| File::create(path).unwrap().set_len(200 << 20).unwrap(), "too large", 2),
-        (
-            |path| assert!(Command::new("mkfifo").arg(path).status().unwrap().success()),
-            "regular",
-            2,
-        ),
+    let cases: [(Create, &str); 4] = [
+        (|path| symlink("gone.yaml", path).unwrap(), "gone.yaml"),
+        (|path| symlink("bad.yaml", path).unwrap(), "symbolic links"),
+        (|path| File::create(path).unwrap().set_len(200 << 20).unwrap(), "too large"),
+        (|path| assert!(Command::new("mkfifo").arg(path).status().unwrap().success()), "regular"),
     ];
 
-    for (create, reason, check_code) in cases {
+    for (create, reason) in cases {
         let folder = tempfile::tempdir().unwrap();
         create(&folder.path().join("bad.yaml"));
         let reported_code = |command: &str| {
@@ -107,11 +103,11 @@ fn a_file_that_cannot_be_read_is_named_with_the_reason() {
 
         write(folder.path(), "web.yaml", MANIFEST);
         let (code, printed) = podlab(folder.path(), "check .");
-        assert!(code == check_code && printed.contains("bad.yaml"), "{printed}");
+        assert!(code == 2 && printed.contains("bad.yaml"), "{printed}");
         for command in
             ["run .", "break sigterm --from .", "play --from . --plain", "new lesson --from ."]
         {
-            assert_eq!(reported_code(command), 0, "{command}: {reason}");
+            assert_eq!(reported_code(command), 2, "{command}: {reason}");
         }
     }
 }
@@ -128,12 +124,12 @@ fn lessons_behind_a_link_to_another_folder_are_found() {
 }
 
 #[test]
-fn a_broken_link_is_only_a_warning_even_with_the_name_of_a_chart() {
+fn a_broken_link_is_an_error_even_with_the_name_of_a_chart() {
     let folder = workspace(&[], "");
     symlink("gone", folder.path().join("k8s/Chart.yaml")).unwrap();
 
-    let (code, stderr) = with_stderr(folder.path(), "check .");
-    assert_eq!((code, stderr.matches("k8s/Chart.yaml").count()), (0, 1), "{stderr}");
+    let (code, printed) = podlab(folder.path(), "check .");
+    assert_eq!((code, printed.matches("k8s/Chart.yaml").count()), (2, 1), "{printed}");
 }
 
 #[slow]

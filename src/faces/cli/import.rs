@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use podlab_import::{Dump, Import, Purpose, Values};
 use podlab_scenario::{Folder, walk};
 
-use super::failure::{Failure, warn};
+use super::failure::Failure;
 use super::files::{STDIN, read_stdin_text, read_text};
 use super::{disk_folder, import_context};
 
@@ -84,7 +84,7 @@ impl Origin {
         for source in &self.from {
             self.read(source, &mut dump)?;
             if source.is_dir() && source != "-" {
-                warn_of_unreadable(&disk_folder::open(source)?);
+                refuse_unreadable(&disk_folder::open(source)?)?;
             }
         }
         if !self.namespace.is_empty() {
@@ -115,15 +115,16 @@ impl Origin {
     }
 }
 
-/// For a folder that has been imported without these files.
-fn warn_of_unreadable(folder: &Folder) {
-    walk::broken_manifests(folder, "").iter().for_each(warn);
+/// Without one of its manifests, a folder is another application.
+fn refuse_unreadable(folder: &Folder) -> Result<(), Failure> {
+    if let Some(error) = walk::broken_manifests(folder, "").first() {
+        return Err(Failure::input(error));
+    }
 
-    for path in walk::visible_files(folder, String::new()).into_iter().flatten() {
-        if disk_folder::is_named_as_manifest(&path)
-            && let Err(error) = folder.bytes(&path)
-        {
-            warn(error);
+    for path in walk::visible_files(folder, String::new()).map_err(Failure::input)? {
+        if disk_folder::is_named_as_manifest(&path) {
+            folder.bytes(&path).map_err(Failure::input)?;
         }
     }
+    Ok(())
 }

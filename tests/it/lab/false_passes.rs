@@ -203,18 +203,6 @@ fn plain_manifests_pass_only_if_their_pods_become_ready() {
     }
 }
 
-#[test]
-#[cfg(unix)]
-fn a_manifest_that_cannot_be_read_is_an_error() {
-    let folder = folder_with("web.yaml", &deployment("web", "image: nginx", ""));
-    std::os::unix::fs::symlink("moved.yaml", folder.path().join("db.yaml")).unwrap();
-
-    for command in ["run .", "break sigterm --from .", "new day --experiment --from .", "check ."] {
-        let (code, output) = podlab(folder.path(), command);
-        assert!(code == 2 && output.contains("db.yaml"), "{command}: {output}");
-    }
-}
-
 #[slow]
 #[test]
 fn break_refuses_an_application_that_it_cannot_apply() {

@@ -18,14 +18,8 @@ fn a_missed_check_shows_the_values_that_it_saw() {
   - {at: 0, check: "pods('default', 'app=web').size() == 1"}
   - {at: 0:05, check: "pods('default', 'app=web').filter(p, p.ready).size() == 4"}
   - {at: 6s, check: "pods('default', 'app=wbe').all(p, p.ready)"}"#;
-    let phrases = [
-        "true at 0:00",
-        "false at 0:05",
-        ".size()`: 1",
-        "`p.ready`: 1 of 1",
-        "`web`",
-        "2 of 3",
-    ];
+    let phrases =
+        ["true at 0:00", "false at 0:05", ".size()`: 1", "`p.ready`: 1 of 1", "`web`", "2 of 3"];
     tells(&experiment(spec), 1, &phrases);
 }
 
