@@ -18,7 +18,7 @@ export async function startServer(t, ...more) {
     server = spawn(process.env.PODLAB, words, { env: { ...process.env, PODLAB_DATA: data }, stdio: ["ignore", "pipe", "inherit"] });
     let greeting = "";
     for await (const chunk of server.stdout.iterator({ destroyOnReturn: false })) {
-      if ((greeting += chunk).includes("deleted in")) break;
+      if ((greeting += chunk).includes("Its names and inputs")) break;
     }
     return greeting;
   };

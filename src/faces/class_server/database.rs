@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use rusqlite::ErrorCode;
 use tokio::sync::Notify;
 use tokio::task::block_in_place;
 use tokio_postgres::error::SqlState;
@@ -122,9 +123,9 @@ impl Database {
     /// `changed` is notified when a server has appended a row.
     pub(super) async fn connect(target: &Target, changed: Arc<Notify>) -> Result<Self> {
         match &target.0 {
-            Endpoint::File(path) => {
-                block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string())
-            }
+            Endpoint::File(path) => block_in_place(|| open_sqlite(path))
+                .map_err(with_advice)
+                .with_context(|| path.display().to_string()),
             Endpoint::Postgres(address) => {
                 let connected =
                     tokio::time::timeout(TIMEOUT, connect_postgres(address, changed)).await;
@@ -137,10 +138,15 @@ impl Database {
     }
 
     /// Writes the first row, unless the class exists.
-    pub(super) async fn create(&mut self, class: &str, body: &str, delete_at: u64) -> Result<()> {
+    pub(super) async fn create(
+        &mut self,
+        class: &str,
+        body: &str,
+        delete_at: Option<u64>,
+    ) -> Result<()> {
         let sql = "INSERT INTO podlab_classes SELECT $1, 1, $2, $3 \
                    WHERE NOT EXISTS (SELECT 1 FROM podlab_classes WHERE class = $1) ON CONFLICT DO NOTHING";
-        self.query(sql, &[Text(class), Text(body), Number(delete_at.try_into()?)]).await.map(drop)
+        self.query(sql, &[Text(class), Text(body), deletion_time(delete_at)?]).await.map(drop)
     }
 
     /// Appends a row and returns its number; `None` if another server was faster, or the log no
@@ -167,6 +173,12 @@ impl Database {
             .query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(body)])
             .await?;
         Ok(rows.first().map(|(number, _)| *number))
+    }
+
+    /// The names of all classes, in alphabetical order.
+    pub(super) async fn names(&mut self) -> Result<Vec<String>> {
+        let sql = "SELECT max(number), class FROM podlab_classes GROUP BY class ORDER BY class";
+        Ok(self.query(sql, &[]).await?.into_iter().map(|(_, name)| name).collect())
     }
 
     pub(super) async fn rows(&mut self, class: &str) -> Result<Vec<Row>> {
@@ -228,22 +240,28 @@ impl Database {
         Ok(Some(written))
     }
 
-    pub(super) async fn set_delete_at(&mut self, class: &str, delete_at: u64) -> Result<()> {
+    /// podlab deletes a class by what its log says. The column repeats that time, because earlier
+    /// releases that share the table delete by the column alone.
+    pub(super) async fn set_delete_at(
+        &mut self,
+        class: &str,
+        delete_at: Option<u64>,
+    ) -> Result<()> {
         let sql = "UPDATE podlab_classes SET delete_at = $2 WHERE class = $1 AND delete_at <> $2";
-        self.query(sql, &[Text(class), Number(delete_at.try_into()?)]).await.map(drop)
+        self.query(sql, &[Text(class), deletion_time(delete_at)?]).await.map(drop)
     }
 
-    /// Deletes every class whose time is over, whichever server began it.
-    pub(super) async fn delete_expired(&mut self, now: u64) -> Result<()> {
-        // A row that was appended while its class was being extended may still have the former time.
-        let sql = "DELETE FROM podlab_classes WHERE class IN \
-                   (SELECT class FROM podlab_classes GROUP BY class HAVING max(delete_at) <= $1)";
-        self.query(sql, &[Number(now.try_into()?)]).await?;
+    /// Deletes a class, unless it has a row after the one numbered `last`: that may extend it.
+    /// Returns whether the class was deleted.
+    pub(super) async fn delete(&mut self, class: &str, last: i64) -> Result<bool> {
+        let sql = "DELETE FROM podlab_classes WHERE class = $1 AND NOT EXISTS \
+                   (SELECT 1 FROM podlab_classes WHERE class = $1 AND number > $2) RETURNING number, class";
+        let deleted = self.query(sql, &[Text(class), Number(last)]).await?;
         if let Backend::Sqlite(connection) = &self.0 {
             // The write-ahead log would keep the names.
             block_in_place(|| connection.execute_batch("PRAGMA wal_checkpoint(TRUNCATE)"))?;
         }
-        Ok(())
+        Ok(!deleted.is_empty())
     }
 
     async fn query(&mut self, sql: &str, parameters: &[Parameter<'_>]) -> Result<Vec<Row>> {
@@ -259,7 +277,8 @@ impl Database {
                     Ok((row.get(0)?, row.get(1)?))
                 })?;
                 Ok(rows.collect::<Result<_, _>>()?)
-            }),
+            })
+            .map_err(with_advice),
             Backend::Postgres(client) => {
                 let values: Vec<_> = parameters.iter().map(Parameter::for_postgres).collect();
                 let rows =
@@ -277,6 +296,21 @@ impl Parameter<'_> {
             Number(number) => (number, Type::INT8),
         }
     }
+}
+
+fn deletion_time(delete_at: Option<u64>) -> Result<Parameter<'static>> {
+    Ok(Number(delete_at.map_or(Ok(i64::MAX), i64::try_from)?))
+}
+
+/// A damaged file is left in place: a new one would silently start the class without its grades.
+fn with_advice(error: anyhow::Error) -> anyhow::Error {
+    let code = error.downcast_ref().and_then(rusqlite::Error::sqlite_error_code);
+    if matches!(code, Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase)) {
+        return error.context(
+            "the database file is damaged; restore it from a backup, or start a new one with --database FILE",
+        );
+    }
+    error
 }
 
 fn open_sqlite(path: &std::path::Path) -> Result<Backend> {

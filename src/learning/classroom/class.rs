@@ -39,7 +39,9 @@ pub struct Settings {
     pub certificate: String,
     pub seed: u64,
     pub started_at: u64,
-    pub delete_at: u64,
+    /// `None` unless the teacher has chosen `--keep`. The `deleteAt` of versions up to 5 is ignored.
+    #[serde(rename = "expiresAt")]
+    pub delete_at: Option<u64>,
 }
 
 /// A field whose name ends in `version` holds the class's version at the last change of that part.

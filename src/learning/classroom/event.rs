@@ -119,11 +119,12 @@ pub enum LogVersion {
     V3,
     V4,
     V5,
+    V6,
 }
 
 impl LogVersion {
-    pub const ALL: [Self; 5] = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
-    pub const CURRENT: Self = Self::V5;
+    pub const ALL: [Self; 6] = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5, Self::V6];
+    pub const CURRENT: Self = Self::V6;
 }
 
 #[must_use]

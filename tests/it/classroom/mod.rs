@@ -24,6 +24,7 @@ mod records;
 mod resending;
 mod restarts;
 mod results;
+mod retention;
 mod room;
 mod roster;
 pub(crate) mod server;

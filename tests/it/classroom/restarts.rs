@@ -23,7 +23,7 @@ fn another_duration_reopens_a_class_and_a_start_without_one_changes_nothing() {
     assert_says(&start(&["--duration", "0s"]), "The class has ended");
 
     let server = start(&["--duration", "3d1h"]);
-    assert_says(&server, "ends in 3 days. Its names and inputs will be deleted in 10 days");
+    assert_says(&server, "ends in 3 days. Its names and inputs are kept");
     server.join("Ada");
     drop(server);
 
@@ -63,7 +63,7 @@ fn an_extended_class_outlasts_the_time_at_which_it_was_to_be_deleted() {
         std::thread::sleep(Duration::from_millis(200));
     }
 
-    // Both a server that runs and one that starts delete a class whose time is over.
+    // A server that runs deletes a class whose time is over.
     first.join("Ada");
     assert_says(&Server::start(folder.path(), &[]), "with 1 participant");
 }

@@ -184,7 +184,7 @@ pub(super) fn class_with(seats: usize) -> Class {
         certificate: String::new(),
         seed: 1,
         started_at: now(),
-        delete_at: now() + 3_600,
+        delete_at: None,
     };
     let lesson = ClassLesson::try_from(std::fs::read_to_string(LESSON).unwrap()).unwrap();
 

@@ -71,7 +71,7 @@ impl Server {
         let mut child = Self::command(address, folder, &arguments).spawn().unwrap();
         let mut output = BufReader::new(child.stdout.take().unwrap());
         let mut greeting = String::new();
-        while !greeting.contains("will be deleted in") {
+        while !greeting.contains("Its names and inputs") {
             assert!(output.read_line(&mut greeting).unwrap() > 0, "{greeting}");
         }
         Self { child, greeting, arguments, folder: folder.to_owned(), _output: output }

@@ -40,7 +40,7 @@ impl Hall {
             certificate: String::new(),
             seed: 1,
             started_at: 0,
-            delete_at: 10 * LIMIT,
+            delete_at: None,
         };
         let lessons = [LESSON, EXAM].map(|file| std::fs::read_to_string(file).unwrap());
         let lessons = lessons.map(|text| Arc::new(ClassLesson::try_from(text).unwrap()));

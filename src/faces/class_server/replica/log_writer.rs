@@ -4,7 +4,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use tokio::sync::{Notify, mpsc};
 use tokio::time::{sleep, timeout};
 
@@ -12,10 +12,12 @@ use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
 use podlab_classroom::recovery::{WriterId, events_after_loss};
+use podlab_classroom::schedule::Schedule;
 
-use super::record::{Batch, Record, decode, encode};
+use super::log_reader::LogReader;
+use super::record::{Batch, Record, encode};
 use super::{Replica, Setback, Submission, Work};
-use crate::database::{Database, Row, RowHead, Target};
+use crate::database::{Database, RowHead, Target};
 use crate::secret::random_number;
 use crate::{lock, now};
 
@@ -38,15 +40,25 @@ pub struct LogWriter {
     /// `None` after an error.
     database: Option<Database>,
     changed: Arc<Notify>,
-    last_row: RowHead,
-    snapshot_bytes: usize,
-    event_bytes: usize,
-    /// What this server has written to the column of that name, by which all servers delete classes.
-    delete_at: Option<u64>,
+    reader: LogReader,
+    /// The schedule for which this server has written the column `delete_at`.
+    written_schedule: Option<Schedule>,
     /// What has to be written after a loss, before anything else.
     recovery: Option<Vec<Event>>,
     has_unreported_loss: bool,
 }
+
+/// The class has ended, and the database no longer has it.
+#[derive(Debug)]
+struct Deleted;
+
+impl std::fmt::Display for Deleted {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("the class has been deleted")
+    }
+}
+
+impl std::error::Error for Deleted {}
 
 /// The database has a class of this name, but with other secrets.
 #[derive(Debug)]
@@ -72,7 +84,6 @@ pub async fn read_or_begin(
 ) -> Result<(Arc<Replica>, LogWriter)> {
     let changed = Arc::new(Notify::new());
     let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
-    database.delete_expired(now()).await?;
 
     let mut rows = database.rows(name).await?;
     if rows.is_empty() {
@@ -95,27 +106,25 @@ pub async fn read_or_begin(
         id: random_number(),
         database: Some(database),
         changed,
-        last_row: RowHead::default(),
-        snapshot_bytes: 0,
-        event_bytes: 0,
-        delete_at: None,
+        reader: LogReader::default(),
+        written_schedule: None,
         recovery: None,
         has_unreported_loss: false,
     };
 
     // The class may be older than this server, so what the database has replaces `new`.
-    *replica.class() = writer.load(&rows)?;
+    *replica.class() = writer.reader.load(&rows)?;
     Ok((replica, writer))
 }
 
 impl LogWriter {
-    /// Runs until the time of the class is over, and then deletes it. `report` is told when the
-    /// database fails or loses rows.
+    /// Runs until the class is deleted, by this server because it has expired, or by another
+    /// process. `report` is told when the database fails or loses rows.
     ///
     /// # Errors
-    /// When the class cannot be deleted, or another has taken its place.
+    /// When another class has taken its place.
     pub async fn run(mut self, mut report: impl FnMut(&anyhow::Error)) -> Result<()> {
-        while self.delete_at.is_none_or(|delete_at| now() < delete_at) {
+        loop {
             let mut submissions = Vec::new();
             tokio::select! {
                 _ = self.submissions.recv_many(&mut submissions, BATCH_EVENTS_MAX) => {}
@@ -126,6 +135,7 @@ impl LogWriter {
             let was_connected = self.database.is_some();
             match self.handle(submissions).await {
                 Ok(()) => {}
+                Err(error) if error.is::<Deleted>() => return Ok(()),
                 Err(error) if error.is::<Replaced>() => return Err(error),
                 Err(error) if was_connected => report(&error),
                 Err(_) => sleep(READ_INTERVAL).await,
@@ -138,8 +148,6 @@ impl LogWriter {
             }
             sleep(BATCH_INTERVAL).await;
         }
-
-        self.take_database().await?.delete_expired(now()).await
     }
 
     /// A sender that is dropped without an outcome tells its client that the database cannot be
@@ -187,9 +195,24 @@ impl LogWriter {
             drop(sender.send(Ok(())));
         }
 
-        if has_removal || self.event_bytes > self.snapshot_bytes.max(COMPACTION_BYTES_MIN) {
+        if has_removal
+            || self.reader.event_bytes > self.reader.snapshot_bytes.max(COMPACTION_BYTES_MIN)
+        {
             self.compact().await?;
         }
+        // Only now, since the events that have just been read may have extended the class.
+        self.delete_if_expired().await
+    }
+
+    /// Fails with [`Deleted`] if it has deleted the class.
+    async fn delete_if_expired(&mut self) -> Result<()> {
+        if !self.replica.class().has_expired(now()) {
+            return Ok(());
+        }
+
+        let mut database = self.take_database().await?;
+        ensure!(!database.delete(self.replica.name(), self.reader.last_row.number).await?, Deleted);
+        self.database = Some(database);
         Ok(())
     }
 
@@ -197,11 +220,11 @@ impl LogWriter {
         let snapshot = encode(&Record::Snapshot(&self.replica.class()));
         let mut database = self.take_database().await?;
         if let Some(written) =
-            database.compact(self.replica.name(), &self.last_row, &snapshot).await?
+            database.compact(self.replica.name(), &self.reader.last_row, &snapshot).await?
         {
-            self.last_row = written;
-            self.snapshot_bytes = snapshot.len();
-            self.event_bytes = 0;
+            self.reader.last_row = written;
+            self.reader.snapshot_bytes = snapshot.len();
+            self.reader.event_bytes = 0;
         }
         self.database = Some(database);
         Ok(())
@@ -231,10 +254,10 @@ impl LogWriter {
             }
         }
 
-        let delete_at = self.replica.class().settings.delete_at;
-        if self.delete_at != Some(delete_at) {
-            database.set_delete_at(self.replica.name(), delete_at).await?;
-            self.delete_at = Some(delete_at);
+        let schedule = Schedule::of(&self.replica.class());
+        if self.written_schedule != Some(schedule) {
+            database.set_delete_at(self.replica.name(), schedule.delete_at).await?;
+            self.written_schedule = Some(schedule);
         }
         self.database = Some(database);
 
@@ -257,7 +280,8 @@ impl LogWriter {
         let batch = Batch { writer: self.id, at: now(), events };
         let body = encode(&Record::Batch(batch));
         for _ in 0..APPEND_TRIES_MAX {
-            let own_row = database.append(self.replica.name(), &self.last_row, &body).await?;
+            let own_row =
+                database.append(self.replica.name(), &self.reader.last_row, &body).await?;
             let outcomes = self.read(database, own_row.map(|number| (number, &*body))).await?;
             if own_row.is_some() && outcomes.is_empty() {
                 // A snapshot has replaced the row, or it is lost already.
@@ -281,7 +305,8 @@ impl LogWriter {
         database: &mut Database,
         own: Option<(i64, &str)>,
     ) -> Result<Vec<Result<(), Refusal>>> {
-        let Some(rows) = database.rows_after(self.replica.name(), &self.last_row).await? else {
+        let Some(rows) = database.rows_after(self.replica.name(), &self.reader.last_row).await?
+        else {
             return self.reload(database).await.map(|()| Vec::new());
         };
 
@@ -289,82 +314,27 @@ impl LogWriter {
         let mut class = replica.class();
         let mut own_outcomes = Vec::new();
         for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
-            let outcomes = self.apply(&mut class, row)?;
+            let outcomes = self.reader.apply(&mut class, row)?;
             let (number, body) = row;
             if own == Some((*number, body.as_str())) {
                 own_outcomes = outcomes;
             }
         }
-        self.check_no_gap(&rows)?;
+        self.reader.check_no_gap(&rows)?;
         Ok(own_outcomes)
-    }
-
-    /// Fails unless `rows` have been applied to their end. Batches behind a missing row rest on a
-    /// state that is unknown, and any batch appended to them would be skipped as well.
-    fn check_no_gap(&mut self, rows: &[Row]) -> Result<()> {
-        if rows.last().is_none_or(|(number, _)| *number == self.last_row.number) {
-            return Ok(());
-        }
-
-        // Without a last row, nothing is appended until the whole log has been read again.
-        let missing = std::mem::take(&mut self.last_row).number + 1;
-        bail!(
-            "row {missing} of the class is missing from podlab_classes; restore the table again, \
-             or delete the class's later rows to continue without them"
-        )
-    }
-
-    fn apply(&mut self, class: &mut Class, row: &Row) -> Result<Vec<Result<(), Refusal>>> {
-        let (number, body) = row;
-        let (version, record) = decode(row)?;
-        let outcomes = match record {
-            Record::Snapshot(state) => {
-                *class = *state;
-                self.snapshot_bytes = body.len();
-                self.event_bytes = 0;
-                Vec::new()
-            }
-            // A compaction that is under way has emptied the rows before; its snapshot follows.
-            Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
-            Record::Batch(batch) => {
-                self.event_bytes += body.len();
-                batch.apply(class, version)
-            }
-        };
-        self.last_row = RowHead::of(*number, body);
-        Ok(outcomes)
-    }
-
-    /// Builds the class from a whole log, beginning at its first snapshot.
-    fn load(&mut self, rows: &[Row]) -> Result<Class> {
-        let mut class = None;
-        for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
-            if let Some(class) = &mut class {
-                self.apply(class, row)?;
-            } else if let (_, Record::Snapshot(state)) = decode(row)? {
-                let (number, body) = row;
-                class = Some(*state);
-                self.last_row = RowHead::of(*number, body);
-                self.snapshot_bytes = body.len();
-                self.event_bytes = 0;
-            }
-        }
-
-        let class = class.context("the class is no longer in the database")?;
-        self.check_no_gap(rows)?;
-        Ok(class)
     }
 
     /// Reads the whole log, since the last row that was read is no longer in it.
     async fn reload(&mut self, database: &mut Database) -> Result<()> {
         let mut rows = database.rows(self.replica.name()).await?;
         if rows.is_empty() {
-            // The database has fallen back to a copy from before the class began.
             let blank = {
                 let class = self.replica.class();
                 Class::new(class.settings.clone(), class.lessons.clone(), class.ends_at)
             };
-            ensure!(now() < blank.settings.delete_at, "the class is no longer in the database");
+            // Only a class that has ended can be deleted. Any other is missing because the database
+            // has fallen back to a copy from before it began.
+            ensure!(now() < blank.ends_at, Deleted);
             database
                 .create(
                     self.replica.name(),
@@ -376,7 +346,8 @@ impl LogWriter {
         }
 
         // Rows that were read up to a damaged one are not in the server's copy.
-        let stored = self.load(&rows).inspect_err(|_| self.last_row = RowHead::default())?;
+        let stored =
+            self.reader.load(&rows).inspect_err(|_| self.reader.last_row = RowHead::default())?;
         let mut class = self.replica.class();
         ensure!(stored.settings.teacher_secret == class.settings.teacher_secret, Replaced);
 
@@ -384,7 +355,7 @@ impl LogWriter {
         if !stored.has_passed(class.mark()) {
             self.recovery = Some(events_after_loss(&class, &stored));
             self.id = random_number();
-            self.delete_at = None;
+            self.written_schedule = None;
             self.has_unreported_loss = true;
         }
         *class = stored;

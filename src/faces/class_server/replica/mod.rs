@@ -1,8 +1,10 @@
 //! This server's copy of a class: appends events to the log in batches, applies those of all
 //! servers, and wakes the requests that wait for a change.
 
+mod log_reader;
 mod log_writer;
 mod record;
+pub mod stored_classes;
 
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;

@@ -12,7 +12,9 @@ use tokio::net::{TcpListener, TcpSocket};
 
 use podlab_class_server::client::{Address, DEFAULT_PORT};
 use podlab_class_server::database::{Location, Target};
-use podlab_class_server::replica::{LogWriter, Replica, commit_at_start, read_or_begin};
+use podlab_class_server::replica::{
+    LogWriter, Replica, commit_at_start, read_or_begin, stored_classes,
+};
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
 use podlab_class_server::server::{Options, Server};
 use podlab_class_server::{links, now, pages, tls};
@@ -23,7 +25,7 @@ use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::grouped;
-use podlab_classroom::schedule::Term;
+use podlab_classroom::schedule::{Schedule, Term};
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Size, catalog};
 use podlab_session::grade::Grade;
@@ -31,7 +33,7 @@ use podlab_wire::http_server;
 use podlab_wire::site::Site;
 
 use super::course::{self, Course, CourseOptions};
-use super::restart;
+use super::{old_classes, restart};
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
@@ -44,7 +46,25 @@ It requires Node 26 and Python 3, and takes about ten minutes:";
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
 pub(crate) const DEFAULT_DURATION: SimDuration = SimDuration::from_secs(12 * 3_600);
-pub(crate) const DEFAULT_KEEP: SimDuration = SimDuration::from_secs(7 * 86_400);
+
+/// The options that would have no effect beside `--delete`.
+const SERVING_OPTIONS: [&str; 15] = [
+    "lessons",
+    "listen",
+    "url",
+    "tls_cert",
+    "behind_proxy",
+    "class",
+    "seats",
+    "own_pace",
+    "pass_mark",
+    "duration",
+    "keep",
+    "roster",
+    "weight",
+    "remove",
+    "only",
+];
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Classroom {
@@ -91,9 +111,13 @@ pub(crate) struct Classroom {
     /// extends or reopens an existing class [default: 12h].
     #[arg(long, value_parser = days_or_duration)]
     pub duration: Option<SimDuration>,
-    /// How long to keep participants' names and inputs after the class ends [default: 7d].
-    #[arg(long, value_parser = days_or_duration)]
-    pub keep: Option<SimDuration>,
+    /// Delete the class, with its names, inputs and grades, this long after it ends, such as 30d
+    /// [default: forever].
+    #[arg(long, value_name = "DURATION|forever", value_parser = Keep::parse)]
+    pub keep: Option<Keep>,
+    /// Permanently delete a class that has ended, with its names, inputs and grades, and exit.
+    #[arg(long, value_name = "NAME", conflicts_with_all = SERVING_OPTIONS)]
+    pub delete: Option<String>,
     /// The folder that contains the web app [default: the one bundled with podlab].
     #[arg(long, value_name = "FOLDER", env = "PODLAB_SITE")]
     pub site: Option<PathBuf>,
@@ -101,12 +125,31 @@ pub(crate) struct Classroom {
     pub course: CourseOptions,
 }
 
+/// How long a class is stored after it has ended.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Keep {
+    For(SimDuration),
+    Forever,
+}
+
+impl Keep {
+    fn parse(text: &str) -> Result<Self, String> {
+        if text == "forever" {
+            return Ok(Self::Forever);
+        }
+        days_or_duration(text).map(Self::For).map_err(|error| format!("{error}, or forever"))
+    }
+}
+
 impl Classroom {
     /// With the defaults, which are only for a new class.
     pub(super) fn term(&self) -> Term {
         Term {
             duration_seconds: self.duration.unwrap_or(DEFAULT_DURATION).as_secs(),
-            keep_seconds: self.keep.unwrap_or(DEFAULT_KEEP).as_secs(),
+            keep_seconds: match self.keep {
+                Some(Keep::For(span)) => Some(span.as_secs()),
+                Some(Keep::Forever) | None => None,
+            },
         }
     }
 }
@@ -135,6 +178,12 @@ pub(crate) fn classroom(
     language: Option<Language>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
+    if let Some(name) = &args.delete {
+        super::runtime()?.block_on(stored_classes::delete(&location(args)?, name))?;
+        writeln!(out, "Deleted class \"{name}\", with its names, inputs and grades.")?;
+        return Ok(0);
+    }
+
     let lessons = programme(&args.lessons)?;
     let mut course = Course::of(&args.course, &lessons)?;
     course.texts = programme::course(&args.lessons)?.and_then(ClassCourse::of);
@@ -205,7 +254,9 @@ async fn serve(
     // Read before the database is touched, so that a wrong file begins no class.
     let given = given_certificate(args)?;
 
-    let (replica, log, remarks) = open_class(args, lessons, course, &url).await?;
+    let (replica, log, mut remarks) = open_class(args, lessons, course, &url).await?;
+    let old = stored_classes::sweep(&location(args)?, &args.class).await?;
+    remarks.extend(old_classes::remarks(&old, now(), args.database.is_some()));
     let settings = replica.class().settings.clone();
 
     let (acceptor, fingerprint) = match given {
@@ -252,7 +303,7 @@ async fn serve(
         }) => ended?,
         stopped = termination_signal() => return Ok(stopped?),
     }
-    Ok(writeln!(out, "The class has expired. Its names and inputs have been deleted.")?)
+    Ok(writeln!(out, "The class has been deleted, with its names, inputs and grades.")?)
 }
 
 /// Begins the class or goes on with it, and applies the options. Also returns what the teacher has
@@ -286,8 +337,11 @@ async fn open_class(
         let named = if args.lessons.is_empty() { &[] } else { &lessons[..] };
         events.extend(course.events(&class, named, is_new, &mut remarks)?);
 
-        let schedule = restart::schedule(&class, args, now(), &mut remarks);
-        if Arrangements::of(&class).term != Some(schedule.term) {
+        let mut schedule = restart::schedule(&class, args, now(), &mut remarks);
+        if !is_new {
+            restart::postpone_deletion(&mut schedule, now(), &mut remarks);
+        }
+        if Arrangements::of(&class).term.is_none() || schedule != Schedule::of(&class) {
             events.push(Event::Schedule(schedule));
         }
         events.extend(args.own_pace.then_some(Event::Pace(Pace::Own)));
@@ -387,7 +441,7 @@ fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) ->
         certificate: tls::self_signed(url.host())?,
         seed: 1,
         started_at,
-        delete_at: ends_at + args.term().keep_seconds,
+        delete_at: args.term().delete_at(ends_at),
     };
     Ok(Class::new(settings, lessons, ends_at))
 }
@@ -445,8 +499,11 @@ fn greeting(
     } else {
         "has ended".to_owned()
     };
-    let deletion = time_until(*delete_at);
-    lines.push(format!("The class {end}. Its names and inputs will be deleted in {deletion}."));
+    let fate = match delete_at {
+        Some(delete_at) => format!("will be deleted in {}", time_until(*delete_at)),
+        None => "are kept until you delete the class".to_owned(),
+    };
+    lines.push(format!("The class {end}. Its names and inputs {fate}."));
     lines.join("\n")
 }
 

@@ -4,6 +4,7 @@ pub mod classroom;
 pub(crate) mod course;
 pub mod join;
 mod network_error;
+mod old_classes;
 mod restart;
 mod roster;
 mod selection;

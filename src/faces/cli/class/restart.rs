@@ -1,10 +1,14 @@
 //! What the command line does to a class that exists already. Whatever it cannot do, it says.
 
-use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::schedule::Schedule;
 
 use super::classroom::Classroom;
+
+/// A class that would be deleted sooner than this after it is opened gets [`REPRIEVE_SECONDS`].
+const OPENING_SECONDS: u64 = 60;
+/// Time for the teacher to download the results, or to reopen the class.
+const REPRIEVE_SECONDS: u64 = 86_400;
 
 /// The schedule of the class after `--duration` and `--keep`. A time that is over already is not
 /// applied, since a slip would end the class or delete its grades at once.
@@ -19,18 +23,11 @@ pub(super) fn schedule(
     let started_at = class.settings.started_at;
     let ends_at = started_at + wanted.duration_seconds;
 
-    // Earlier releases did not store the options, but the time of deletion shows whether they are
-    // the same. Those releases read the clock twice, so it may be a second off.
-    let is_as_begun = schedule.delete_at.abs_diff(ends_at + wanted.keep_seconds) <= 1;
-    if Arrangements::of(class).term.is_none() && is_as_begun {
-        schedule.term = wanted;
-    }
-
     if args.duration.is_some() && wanted.duration_seconds != schedule.term.duration_seconds {
         if ends_at > now {
             schedule.term.duration_seconds = wanted.duration_seconds;
             schedule.ends_at = ends_at;
-            schedule.delete_at = ends_at + schedule.term.keep_seconds;
+            schedule.delete_at = schedule.term.delete_at(ends_at);
         } else {
             let age = time_span(now - started_at);
             remarks.push(format!(
@@ -44,9 +41,10 @@ pub(super) fn schedule(
     }
 
     if args.keep.is_some() && wanted.keep_seconds != schedule.term.keep_seconds {
-        if schedule.ends_at + wanted.keep_seconds > now {
+        let delete_at = wanted.delete_at(schedule.ends_at);
+        if delete_at.is_none_or(|delete_at| delete_at > now) {
             schedule.term.keep_seconds = wanted.keep_seconds;
-            schedule.delete_at = schedule.ends_at + wanted.keep_seconds;
+            schedule.delete_at = delete_at;
         } else {
             remarks.push("--keep was ignored: the class would be deleted immediately.".into());
         }
@@ -58,6 +56,18 @@ pub(super) fn schedule(
         );
     }
     schedule
+}
+
+/// Keeps a class that has ended from being deleted just as the teacher opens it.
+pub(super) fn postpone_deletion(schedule: &mut Schedule, now: u64, remarks: &mut Vec<String>) {
+    let is_due = schedule.delete_at.is_some_and(|delete_at| delete_at < now + OPENING_SECONDS);
+    if is_due && schedule.ends_at <= now {
+        schedule.delete_at = Some(now + REPRIEVE_SECONDS);
+        remarks.push(
+            "The class was due for deletion, which is postponed. To cancel it, use --keep forever."
+                .into(),
+        );
+    }
 }
 
 pub(super) fn time_span(seconds: u64) -> String {

@@ -13,9 +13,7 @@ use crate::args::{
     self, Bench, FetchOptions, Format, Kubectl, List, Paths, Proxies, Serve, Sh, Shot, Trace, Web,
     Why,
 };
-use crate::class::classroom::{
-    self, DEFAULT_DURATION, DEFAULT_KEEP, days_or_duration, listen_address,
-};
+use crate::class::classroom::{self, DEFAULT_DURATION, Keep, days_or_duration, listen_address};
 use crate::class::course::CourseOptions;
 use crate::class::{Connection, join};
 use crate::value_parsers::{duration, language_tag};
@@ -316,6 +314,8 @@ impl Join {
     }
 }
 
+const DEFAULT_KEEP: SimDuration = SimDuration::from_secs(7 * 86_400);
+
 impl Classroom {
     pub(super) fn to_current(&self) -> classroom::Classroom {
         classroom::Classroom {
@@ -334,7 +334,8 @@ impl Classroom {
             site: self.site.clone(),
             // A default must not change a class that exists.
             duration: Some(self.duration).filter(|it| *it != DEFAULT_DURATION),
-            keep: Some(self.keep).filter(|it| *it != DEFAULT_KEEP),
+            keep: Some(self.keep).filter(|it| *it != DEFAULT_KEEP).map(Keep::For),
+            delete: None,
             course: CourseOptions::default(),
         }
     }
