@@ -11,7 +11,7 @@ FROM archive-${TARGETARCH} AS archive
 
 FROM debian:bookworm-slim
 COPY --from=archive /opt /opt
-# The authorities are for a database with sslrootcert=system. The last command fails if the archive was missing.
+# The authorities verify a database whose URL has no sslrootcert. The last command fails if the archive was missing.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/* \
     && ln -s /opt/podlab-*/bin/podlab /usr/local/bin/podlab && install -d -o 65532 /data && podlab --version
 USER 65532

@@ -40,6 +40,7 @@ spec:
         - hello-pod
         - pending-cpu
         env:
+        # Unless the URL has an sslmode, podlab requires TLS and verifies the database's certificate.
         - name: PODLAB_DATABASE
           valueFrom: {secretKeyRef: {name: database, key: url}}
         volumeMounts: [{name: database-ca, mountPath: /etc/database, readOnly: true}]

@@ -1,6 +1,6 @@
 //! Addresses of PostgreSQL as providers hand them out, and the roles that come with them.
 
-use std::io::{BufRead, BufReader};
+use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpListener;
 use std::process::Stdio;
 
@@ -20,7 +20,7 @@ pub(super) fn outcome(postgres: &Postgres, address: &str, variables: &[(&str, &s
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
 
     let mut lines = BufReader::new(child.stdout.as_mut().unwrap()).lines();
-    let has_begun = lines.any(|line| line.unwrap().contains("will be deleted in"));
+    let has_begun = lines.any(|line| line.unwrap().contains("Its names and inputs"));
     child.kill().unwrap();
     let errors = String::from_utf8(child.wait_with_output().unwrap().stderr).unwrap();
     assert!(!errors.contains("hunter2"), "{errors}");
@@ -94,6 +94,10 @@ fn addresses_mean_what_they_mean_to_libpq() {
         &postgres,
         &[
             (url("localhost", extras), "ok"),
+            (url("127.0.0.1", ""), "ok"),
+            (url("0.0.0.0", ""), "not a CA trusted by the system"),
+            (url("0.0.0.0", "sslrootcert=ca.pem"), "not valid for name"),
+            (url("localhost", "hostaddr=0.0.0.0&sslrootcert=ca.pem"), "ok"),
             (
                 url("localhost", "sslmode=require&sslrootcert=other.pem"),
                 "not a CA trusted by other.pem",
@@ -156,6 +160,49 @@ fn addresses_mean_what_they_mean_to_libpq() {
             ),
         ],
     );
+}
+
+/// Whether podlab goes on in plain text after a server has declined TLS. `PORT` is that server's.
+fn logs_in_without_tls(address: &str) -> bool {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = address.replace("PORT", &listener.local_addr().unwrap().port().to_string());
+    let mut child = isolated(program())
+        .args(["classroom", "--delete=none", "--database", &address])
+        .env_clear()
+        .stderr(Stdio::null())
+        .spawn()
+        .unwrap();
+
+    let (mut stream, _) = listener.accept().unwrap();
+    let mut start = [0; 8];
+    stream.read_exact(&mut start).unwrap();
+    let is_ssl_request = start[4..] == 80_877_103_u32.to_be_bytes();
+    if is_ssl_request {
+        stream.write_all(b"N").unwrap();
+    }
+    let logs_in = !is_ssl_request || stream.read_exact(&mut start).is_ok();
+
+    drop((stream, listener));
+    child.wait().unwrap();
+    logs_in
+}
+
+/// 0.0.0.0 is no loopback address, but it leads to this computer.
+#[test]
+fn without_sslmode_only_a_local_server_may_decline_tls() {
+    for (address, is_allowed) in [
+        ("postgres://app:hunter2@0.0.0.0:PORT/db", false),
+        ("postgres://app:hunter2@0.0.0.0:PORT/db?sslmode=", false),
+        ("user=app port=PORT host=localhost hostaddr=0.0.0.0", false),
+        ("user=app port=PORT host=127.0.0.1,0.0.0.0", false),
+        ("postgres://app:hunter2@0.0.0.0:PORT/db?sslmode=prefer", true),
+        ("postgres://app:hunter2@0.0.0.0:PORT/db?sslmode=disable", true),
+        ("postgres://app:hunter2@127.0.0.1:PORT/db", true),
+        ("postgres://app:hunter2@localhost:PORT/db", true),
+        ("user=app port=PORT host=db.invalid hostaddr=127.0.0.1", true),
+    ] {
+        assert_eq!(logs_in_without_tls(address), is_allowed, "{address}");
+    }
 }
 
 #[slow(postgres)]

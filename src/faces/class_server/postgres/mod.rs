@@ -1,8 +1,10 @@
-//! The address of a PostgreSQL, with the meaning that libpq gives to its parameters.
+//! The address of a PostgreSQL, with the meaning that libpq gives to its parameters. Unlike in
+//! libpq, `sslmode` defaults to `verify-full` for a server on another computer.
 
 mod certificate;
 mod syntax;
 
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -34,6 +36,8 @@ const VARIABLES: [(&str, &str); 9] = [
 pub(super) struct Address {
     pub config: Config,
     check: Check,
+    /// Whether `verify-full` applies although the user has not asked for it.
+    is_verified_by_default: bool,
     identity: Option<ClientIdentity>,
 }
 
@@ -45,11 +49,16 @@ struct ClientIdentity {
 
 /// The configuration can say only that TLS is required, which is taken in the strictest sense.
 impl From<Config> for Address {
-    fn from(config: Config) -> Self {
+    fn from(mut config: Config) -> Self {
+        let is_verified_by_default = config.get_ssl_mode() == SslMode::Prefer && !is_local(&config);
+        if is_verified_by_default {
+            config.ssl_mode(SslMode::Require);
+        }
+
         let is_required = config.get_ssl_mode() == SslMode::Require;
         let check =
             if is_required { Check::AuthorityAndName(Authorities::System) } else { Check::Nothing };
-        Self { config, check, identity: None }
+        Self { config, check, is_verified_by_default, identity: None }
     }
 }
 
@@ -66,7 +75,9 @@ impl Address {
             }
         }
 
-        let (mode, check) = take_mode(&mut parameters, default_root(variable))?;
+        // The driver does not know most values of these two.
+        let given_mode = parameters.remove("sslmode");
+        let root = parameters.remove("sslrootcert");
         let identity = match (parameters.remove("sslcert"), parameters.remove("sslkey")) {
             (Some(certificate), key) => {
                 // One file may hold both.
@@ -81,12 +92,16 @@ impl Address {
         let Some(host) = parameters.get("host").or(parameters.get("hostaddr")).cloned() else {
             bail!("the address has no host; use the form postgres://USER:PASSWORD@HOST/DATABASE")
         };
-        let is_socket = host.split(',').all(|host| host.starts_with('/'));
+        let is_socket = !parameters.contains_key("hostaddr")
+            && host.split(',').all(|host| host.starts_with('/'));
         parameters.insert("host".to_owned(), host);
 
         let mut config = config(&parameters)?;
+        let is_verified_by_default = given_mode.is_none() && !is_local(&config);
+        let mode = given_mode.as_deref().or(is_verified_by_default.then_some("verify-full"));
+        let (mode, check) = tls_mode(mode, root, default_root(variable))?;
         config.ssl_mode(if is_socket { SslMode::Disable } else { mode });
-        Ok(Self { config, check, identity })
+        Ok(Self { config, check, is_verified_by_default, identity })
     }
 
     /// Reads the files anew for each connection, since certificates are renewed.
@@ -117,8 +132,30 @@ impl Address {
 impl std::fmt::Display for Address {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let hosts: Vec<String> = self.config.get_hosts().iter().map(host_name).collect();
-        write!(formatter, "PostgreSQL at {}", hosts.join(", "))
+        write!(formatter, "PostgreSQL at {}", hosts.join(", "))?;
+        if self.is_verified_by_default {
+            formatter.write_str(" (with the default sslmode=verify-full)")?;
+        }
+        Ok(())
     }
+}
+
+/// Whether every server of the address is on this computer.
+fn is_local(config: &Config) -> bool {
+    let is_loopback = |address: &IpAddr| address.to_canonical().is_loopback();
+
+    // With `hostaddr`, the driver uses `host` only as the name for TLS.
+    if !config.get_hostaddrs().is_empty() {
+        return config.get_hostaddrs().iter().all(is_loopback);
+    }
+    config.get_hosts().iter().all(|host| match host {
+        Host::Tcp(name) => {
+            name.eq_ignore_ascii_case("localhost")
+                || name.parse().is_ok_and(|address| is_loopback(&address))
+        }
+        #[cfg(unix)]
+        Host::Unix(_) => true,
+    })
 }
 
 fn host_name(host: &Host) -> String {
@@ -139,13 +176,12 @@ fn default_root(variable: impl Fn(&str) -> Option<String>) -> Option<PathBuf> {
     Some(Path::new(&variable(folder)?).join(file)).filter(|path| path.exists())
 }
 
-/// Removes `sslmode` and `sslrootcert`, most of whose values the driver does not know.
-fn take_mode(
-    parameters: &mut Parameters,
+/// What `sslmode` and `sslrootcert` ask for.
+fn tls_mode(
+    mode: Option<&str>,
+    root: Option<String>,
     default_root: Option<PathBuf>,
 ) -> Result<(SslMode, Check)> {
-    let mode = parameters.remove("sslmode");
-    let root = parameters.remove("sslrootcert");
     if root.as_deref() == Some("system") {
         // Anybody can get a certificate that the system trusts, for a name of their own.
         ensure!(
@@ -156,7 +192,7 @@ fn take_mode(
     }
 
     let authorities = root.map(PathBuf::from).or(default_root).map(Authorities::File);
-    Ok(match mode.as_deref().unwrap_or("prefer") {
+    Ok(match mode.unwrap_or("prefer") {
         "disable" => (SslMode::Disable, Check::Nothing),
         "allow" | "prefer" => (SslMode::Prefer, Check::Nothing),
         "require" => (SslMode::Require, authorities.map_or(Check::Nothing, Check::Authority)),
