@@ -14,6 +14,7 @@ use podlab_client::Incoming;
 use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_kubelet::StreamInput;
 use podlab_model::Kind;
+use podlab_model::jwt::Key;
 
 use crate::actor::{ActorId, Role};
 use crate::control_plane::open_requests::OpenRequests;
@@ -144,6 +145,12 @@ impl Cluster {
         }
         self.external.calls.remove(&(actor, call_id));
         self.transport().cancel(actor, call_id);
+    }
+
+    /// The key with which the API servers sign and verify ServiceAccount tokens.
+    #[must_use]
+    pub fn signing_key(&self) -> Key {
+        crate::boot::signing_key(&self.spec, self.seed)
     }
 
     /// Runs the authorizers; `None` if no API server is running.

@@ -23,6 +23,7 @@ use super::authority::Authority;
 use super::documents::Document;
 use super::query::Query;
 use super::reply::{self, ResponseOptions};
+use super::run_tokens::RunTokens;
 use super::session_channel::{Call, SessionSender};
 use super::{
     aggregator, body, client_clock, component_status, documents, flow_headers, health, node_proxy,
@@ -38,6 +39,7 @@ pub struct ServerState {
     /// The administrator's token.
     pub token: String,
     pub authority: Arc<Authority>,
+    pub run_tokens: RunTokens,
 }
 
 /// The user of the client certificate of a connection.
@@ -60,6 +62,9 @@ pub async fn handle(
         Ok(credentials) => credentials,
         Err(rejection) => return Ok(reply::status(&rejection, encoding)),
     };
+    if !is_of_this_run(&state, &credentials).await {
+        return Ok(reply::status(&Status::unauthorized(), encoding));
+    }
 
     let caller = credentials.clone();
     let method = request.method().clone();
@@ -76,6 +81,14 @@ pub async fn handle(
         flow_headers::add(&mut response, &classification);
     }
     Ok(response)
+}
+
+/// A user with a name has shown a certificate or the administrator's token, which are both random.
+async fn is_of_this_run(state: &ServerState, credentials: &Credentials) -> bool {
+    match &credentials.bearer {
+        Some(token) => state.run_tokens.contains(token, &state.sender).await,
+        None => !credentials.user.name.is_empty(),
+    }
 }
 
 async fn route(
@@ -278,17 +291,30 @@ impl ResourceRequest<'_> {
             && verb != Verb::Get
             && !api_request.options.dry_run;
         let mut call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
-        let first_reply = call.next().await.ok_or_else(session_gone)?;
+        let mut first_reply = call.next().await.ok_or_else(session_gone)?;
 
-        // Sign before answering, so that the client finds the certificate when it looks next.
-        if may_approve
-            && let CallAnswer::Outcome(Ok(response)) = &first_reply.response
-            && let Some(Object::CertificateSigningRequest(request)) = response.object()
-        {
-            signer::sign_if_approved(request, &self.state.authority, &self.state.sender).await;
+        if let CallAnswer::Outcome(Ok(response)) = &mut first_reply.response {
+            self.issue_credentials(&mut response.payload, may_approve).await?;
         }
-
         respond(first_reply, call, response_options)
+    }
+
+    /// Makes a requested token or an approved certificate valid at this port. That happens before
+    /// the response, so that the client finds the certificate when it looks next.
+    async fn issue_credentials(
+        &self,
+        payload: &mut Payload,
+        may_approve: bool,
+    ) -> Result<(), Box<Status>> {
+        let ServerState { sender, authority, run_tokens, .. } = self.state;
+        match payload {
+            Payload::Token(response) => run_tokens.adopt(response, sender).await?,
+            Payload::Object(Object::CertificateSigningRequest(request)) if may_approve => {
+                signer::sign_if_approved(request, authority, sender).await;
+            }
+            _ => {}
+        }
+        Ok(())
     }
 
     /// Turns a request for `bindings` into one for `pods/NAME/binding`, which does the same.

@@ -9,7 +9,7 @@
 //! configured otherwise. Every change to the cluster goes through the journal, so that it can be
 //! rewound and replayed.
 //!
-//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`http_server`],
+//! Reading order: [`session_channel`], [`identity`], [`run_tokens`], [`kubeconfig`], [`server`], [`http_server`],
 //! [`handler`], [`path`], [`query`], [`body`], [`accept`], [`rendering`], [`reply`], [`upgrade`],
 //! [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`], [`documents`],
 //! [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
@@ -40,6 +40,7 @@ pub mod port_forward;
 pub mod proxy;
 pub mod remote_command;
 pub mod reply;
+pub mod run_tokens;
 pub mod server;
 pub mod serving;
 pub mod session_channel;

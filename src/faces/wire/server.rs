@@ -20,6 +20,7 @@ use super::handler::{Peer, ServerState, handle};
 use super::http_server::{self, Handler};
 use super::identity::Identity;
 use super::lingering::Lingering;
+use super::run_tokens::RunTokens;
 use super::session_channel::SessionSender;
 use super::users;
 
@@ -66,6 +67,7 @@ impl Server {
             sender,
             token: identity.token.clone(),
             authority: Arc::clone(&identity.authority),
+            run_tokens: RunTokens::default(),
         });
         let acceptor = TlsAcceptor::from(Arc::clone(&identity.tls));
         let task: BoxFuture<'static, ()> = Box::pin(accept(listener, acceptor, state));

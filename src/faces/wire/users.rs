@@ -1,5 +1,5 @@
 //! Authentication by client certificate or admin token, and parsing of impersonation headers. Other
-//! bearer tokens are passed on to the API server, which verifies ServiceAccount tokens.
+//! bearer tokens have to be [of this run](super::run_tokens), and the API server verifies them.
 //!
 //! Source:
 //! `apiserver/pkg/authentication/request/{x509,bearertoken}`, `apiserver/pkg/endpoints/filters/impersonation.go`.

@@ -23,6 +23,7 @@ mod shell;
 mod socket;
 mod streams;
 mod terminal;
+mod tokens;
 
 use std::io::Write;
 use std::net::SocketAddr;
