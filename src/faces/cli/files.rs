@@ -1,6 +1,6 @@
 //! Reads and writes the user's files.
 
-use std::fs::File;
+use std::fs::{File, Permissions};
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
@@ -79,6 +79,15 @@ pub(crate) fn write_shared_bytes(path: &Path, bytes: &[u8]) -> anyhow::Result<()
 }
 
 pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    replace_with(path, bytes, std::convert::identity)
+}
+
+/// `permissions` derives those of the new file from those of an existing one.
+pub(super) fn replace_with(
+    path: &Path,
+    bytes: &[u8],
+    permissions: fn(Permissions) -> Permissions,
+) -> io::Result<()> {
     let target = link_target(path);
     let folder = folder_of(&target);
 
@@ -91,7 +100,7 @@ pub(super) fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
         Ok(existing) => {
             let file = tempfile::NamedTempFile::new_in(folder)?;
             keep_owner(file.as_file(), &existing);
-            file.as_file().set_permissions(existing.permissions())?;
+            file.as_file().set_permissions(permissions(existing.permissions()))?;
             file
         }
         Err(error) if error.kind() == ErrorKind::NotFound => {

@@ -58,8 +58,14 @@ impl Drop for Served {
 fn folder_with_config(text: impl AsRef<[u8]>) -> tempfile::TempDir {
     let folder = folder_with(LESSON);
     fs::create_dir(folder.path().join("kube")).unwrap();
-    fs::write(folder.path().join("kube/config"), text).unwrap();
+    let file = folder.path().join("kube/config");
+    fs::write(&file, text).unwrap();
+    fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
     folder
+}
+
+fn mode(path: &Path) -> u32 {
+    path.metadata().unwrap().permissions().mode() & 0o777
 }
 
 fn config(folder: &Path) -> Value {
@@ -78,6 +84,7 @@ fn entries(config: &Value, list: &str) -> Vec<String> {
 fn assert_is_as_before(folder: &Path) {
     assert_eq!(read(folder.join("kube/config")), WORK);
     assert_eq!(names(&folder.join("kube")), ["config"]);
+    assert_ne!(mode(&folder.join("kube/config")) & 0o040, 0, "the group can read it again");
 }
 
 #[test]
@@ -97,11 +104,12 @@ fn the_cluster_is_added_and_afterwards_the_file_is_as_before() {
         assert_eq!(merged["users"][0]["user"], json!({"token": "precious"}));
         assert_eq!(merged["clusters"][0]["cluster"]["colour"], "blue");
         assert_eq!(merged["unknown"], json!([1, 2]));
+        assert_eq!(mode(&real), 0o600);
 
         served.stop(signal);
         assert_is_as_before(folder.path());
         assert!(folder.path().join("kube/config").is_symlink());
-        assert_eq!(real.metadata().unwrap().permissions().mode() & 0o777, 0o640);
+        assert_eq!(mode(&real), 0o640);
         assert_eq!(names(folder.path()), ["dotfiles", "flag.yaml", "kube"]);
     }
 }
@@ -142,6 +150,7 @@ fn two_podlabs_share_a_file_and_the_first_may_end_first() {
     first.stop("TERM");
     assert_eq!(entries(&config(folder.path()), "clusters"), ["work", "podlab-2"]);
     assert_eq!(config(folder.path())["current-context"], "kubernetes-admin@podlab-2");
+    assert_eq!(mode(&folder.path().join("kube/config")), 0o600);
 
     second.stop("TERM");
     assert_is_as_before(folder.path());

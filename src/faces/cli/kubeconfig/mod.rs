@@ -1,15 +1,16 @@
 //! The kubeconfig of a served cluster, which lasts as long as the cluster: a file of its own, or
 //! entries in one of the user's.
 //!
-//! While podlab has entries in a file `config`, two hidden files stand beside it.
-//! `.config.podlab-original` is the file as it was, since writing YAML anew loses comments and
-//! layout. `.config.podlab-ID` is held by the podlab that marks its entries with that ID: if nobody
-//! holds it, they are left over from one that was killed.
+//! While podlab has entries in a file `config`, only its owner can read it, and hidden files stand
+//! beside it. `.config.podlab-original` is the file as it was, since writing YAML anew loses comments
+//! and layout, and the empty `.config.podlab-permissions` has its permissions. `.config.podlab-ID`
+//! is held by the podlab that marks its entries with that ID: if nobody holds it, they are left over
+//! from one that was killed.
 
 mod document;
 mod lock;
 
-use std::fs;
+use std::fs::{self, Permissions};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
@@ -24,8 +25,9 @@ use document::Document;
 use lock::Lock;
 
 const ID_LENGTH: usize = 12;
-/// No ID can be mistaken for it: they have another length.
+/// No ID can be mistaken for these two: IDs have another length.
 const ORIGINAL: &str = "original";
+const PERMISSIONS: &str = "permissions";
 
 /// Dropping it takes the cluster out of the file.
 pub(crate) struct Kubeconfig {
@@ -124,7 +126,7 @@ impl SharedFile {
         } else {
             self.remove_beside(&[id.to_owned()]);
             if is_first {
-                self.remove_beside(&[ORIGINAL.to_owned()]);
+                self.remove_beside(&[ORIGINAL, PERMISSIONS].map(str::to_owned));
             }
         }
         written
@@ -140,9 +142,11 @@ impl SharedFile {
         is_first: bool,
     ) -> Result<Option<HeldFile>> {
         if is_first {
-            match old_text {
-                Some(text) => write_private(&self.beside(ORIGINAL), text)?,
-                None => drop(fs::remove_file(self.beside(ORIGINAL))),
+            self.remove_beside(&[ORIGINAL, PERMISSIONS].map(str::to_owned));
+            if let Some(text) = old_text {
+                write_private(&self.beside(ORIGINAL), text)?;
+                fs::File::create_new(self.beside(PERMISSIONS))?
+                    .set_permissions(self.real.metadata()?.permissions())?;
             }
         }
 
@@ -171,7 +175,8 @@ impl SharedFile {
             if has_entries {
                 self.write_without_podlab(&document)?;
             }
-            unneeded.push(ORIGINAL.to_owned());
+            self.restore_permissions()?;
+            unneeded.extend([ORIGINAL, PERMISSIONS].map(str::to_owned));
         }
         self.remove_beside(&unneeded);
         Ok(())
@@ -189,6 +194,18 @@ impl SharedFile {
             // There was no file before podlab, and nobody else has added anything.
             None if document.is_empty() => Ok(fs::remove_file(&self.real)?),
             _ => self.write(&document.text()),
+        }
+    }
+
+    fn restore_permissions(&self) -> Result<()> {
+        let restored = self
+            .beside(PERMISSIONS)
+            .metadata()
+            .and_then(|kept| fs::set_permissions(&self.real, kept.permissions()));
+        match restored {
+            // There was no file before podlab, or the user has removed it.
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+            restored => Ok(restored?),
         }
     }
 
@@ -214,13 +231,26 @@ impl SharedFile {
         }
     }
 
+    /// The file is private afterwards.
     fn write(&self, text: &str) -> Result<()> {
         // On Windows a replaced file would get the rights of its folder.
         if self.real.exists() && !cfg!(windows) {
-            return files::write_shared(&self.real, text);
+            return Ok(files::replace_with(&self.real, text.as_bytes(), for_owner_only)?);
         }
         Ok(write_private(&self.real, text)?)
     }
+}
+
+#[cfg(unix)]
+fn for_owner_only(permissions: Permissions) -> Permissions {
+    use std::os::unix::fs::PermissionsExt;
+
+    Permissions::from_mode(permissions.mode() & 0o700)
+}
+
+#[cfg(not(unix))]
+fn for_owner_only(permissions: Permissions) -> Permissions {
+    permissions
 }
 
 fn read_if_present(path: &Path) -> Result<Option<String>> {
