@@ -138,6 +138,8 @@ pub fn main(
 /// Like [`main`], with the arguments and the streams of this process, which may be a terminal.
 #[must_use]
 pub fn main_of_process() -> u8 {
+    signals::survive_file_size_limit();
+
     // Not locked: another thread that panics or gets a signal has to restore the terminal.
     let mut out = BufWriter::new(io::stdout());
     let streams = Streams { out: Stream::Stdout, err: Stream::Stderr };

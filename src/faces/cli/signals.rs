@@ -1,10 +1,12 @@
-//! Turns ctrl-c, SIGTERM and a closed window into a request to end, so that podlab can save and
-//! clean up first.
+//! Turns ctrl-c, a closed window and other signals that would end podlab into a request to end, so
+//! that it can save and clean up first.
 
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
+
+use tokio::sync::mpsc::{self, UnboundedReceiver, UnboundedSender};
 
 use super::{NOT_MET, cleanup, terminal, threads};
 
@@ -13,8 +15,9 @@ const GRACE: Duration = Duration::from_secs(6);
 
 static IS_ENDING: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 static IS_TERMINAL_LENT: AtomicBool = AtomicBool::new(false);
-/// Whether ctrl-c has come since the terminal last changed hands. On Unix the signal handler itself
-/// sets this, because the listener may wake only when the shell that was meant has ended.
+/// Whether a [`Request::Interrupt`] has come since the terminal last changed hands. On Unix the
+/// signal handler itself sets this, because the listener may wake only when the shell that was meant
+/// has ended.
 static IS_INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// Set once podlab is asked to end.
@@ -38,73 +41,97 @@ fn is_interrupt_meant_for_podlab() -> bool {
         && (cfg!(windows) || IS_INTERRUPTED.load(Ordering::SeqCst))
 }
 
+/// From now on a write beyond `ulimit -f` fails as on a full disk, instead of killing podlab.
+pub(crate) fn survive_file_size_limit() {
+    // Without the handler, everything else still works.
+    #[cfg(unix)]
+    drop(signal_hook::flag::register(libc::SIGXFSZ, Arc::default()));
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Request {
+    /// A key such as ctrl-c, which may be meant for a program that has borrowed the terminal.
+    Interrupt,
+    End,
+}
+
 /// The signals are caught from when this returns.
 pub(crate) fn catch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let (sender, requests) = mpsc::unbounded_channel();
     // Listeners can only be made inside a runtime.
-    let listeners = runtime.block_on(async { Listeners::new() })?;
-    threads::spawn("signals", Box::new(move || runtime.block_on(listeners.run())))
+    runtime.block_on(async { listen(&sender) })?;
+    threads::spawn("signals", Box::new(move || runtime.block_on(end_on_request(requests))))
+}
+
+/// Sends `$request` whenever `$listener` receives its signal. On Windows each has its own type.
+macro_rules! forward {
+    ($listener:expr, $request:expr, $sender:expr) => {{
+        let (mut listener, sender) = ($listener, $sender.clone());
+        tokio::spawn(async move {
+            while listener.recv().await.is_some() && sender.send($request).is_ok() {}
+        });
+    }};
 }
 
 #[cfg(unix)]
-struct Listeners {
-    interrupt: tokio::signal::unix::Signal,
-    terminate: tokio::signal::unix::Signal,
-    hangup: Option<tokio::signal::unix::Signal>,
+fn listen(sender: &UnboundedSender<Request>) -> io::Result<()> {
+    use tokio::signal::unix::signal;
+
+    for number in [libc::SIGINT, libc::SIGQUIT] {
+        // Handlers run in the order of their registration, so the flag is set before tokio's wakes.
+        signal_hook::flag::register(number, Arc::clone(&IS_INTERRUPTED))?;
+        forward!(signal(number.into())?, Request::Interrupt, sender);
+    }
+    for number in ending_signals() {
+        forward!(signal(number.into())?, Request::End, sender);
+    }
+    Ok(())
+}
+
+/// The other signals that end a process by default, except those that report a faulty instruction.
+#[cfg(unix)]
+fn ending_signals() -> Vec<libc::c_int> {
+    use libc::{SIGABRT, SIGALRM, SIGHUP, SIGPROF, SIGTERM, SIGUSR1, SIGUSR2, SIGVTALRM, SIGXCPU};
+    use std::io::IsTerminal;
+
+    let mut numbers =
+        vec![SIGTERM, SIGABRT, SIGALRM, SIGPROF, SIGUSR1, SIGUSR2, SIGVTALRM, SIGXCPU];
+    #[cfg(target_os = "linux")]
+    numbers.extend([libc::SIGIO, libc::SIGPWR]);
+
+    // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would undo.
+    if io::stdout().is_terminal() || io::stderr().is_terminal() {
+        numbers.push(SIGHUP);
+    }
+    numbers
 }
 
 #[cfg(windows)]
-struct Listeners {
-    interrupt: tokio::signal::windows::CtrlC,
-    terminate: tokio::signal::windows::CtrlShutdown,
-    hangup: Option<tokio::signal::windows::CtrlClose>,
+fn listen(sender: &UnboundedSender<Request>) -> io::Result<()> {
+    use tokio::signal::windows::{ctrl_break, ctrl_c, ctrl_close, ctrl_shutdown};
+
+    forward!(ctrl_c()?, Request::Interrupt, sender);
+    forward!(ctrl_break()?, Request::Interrupt, sender);
+    forward!(ctrl_close()?, Request::End, sender);
+    forward!(ctrl_shutdown()?, Request::End, sender);
+    Ok(())
 }
 
-impl Listeners {
-    #[cfg(unix)]
-    fn new() -> io::Result<Self> {
-        use std::io::IsTerminal;
-        use tokio::signal::unix::{SignalKind, signal};
-
-        // Handlers run in the order of their registration, so the flag is set before tokio's wakes.
-        signal_hook::flag::register(signal_hook::consts::SIGINT, Arc::clone(&IS_INTERRUPTED))?;
-
-        // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would
-        // undo.
-        let has_terminal = io::stdout().is_terminal() || io::stderr().is_terminal();
-        let hangup = has_terminal.then(|| signal(SignalKind::hangup())).transpose()?;
-        Ok(Self {
-            interrupt: signal(SignalKind::interrupt())?,
-            terminate: signal(SignalKind::terminate())?,
-            hangup,
-        })
-    }
-
-    #[cfg(windows)]
-    fn new() -> io::Result<Self> {
-        use tokio::signal::windows::{ctrl_c, ctrl_close, ctrl_shutdown};
-
-        Ok(Self { interrupt: ctrl_c()?, terminate: ctrl_shutdown()?, hangup: Some(ctrl_close()?) })
-    }
-
-    async fn run(mut self) {
-        loop {
-            tokio::select! {
-                _ = self.interrupt.recv() => {
-                    if is_interrupt_meant_for_podlab() {
-                        break;
-                    }
-                }
-                _ = self.terminate.recv() => break,
-                Some(()) = async { self.hangup.as_mut()?.recv().await } => break,
-            }
+async fn end_on_request(mut requests: UnboundedReceiver<Request>) {
+    loop {
+        match requests.recv().await {
+            Some(Request::Interrupt) if !is_interrupt_meant_for_podlab() => {}
+            Some(_) => break,
+            None => return,
         }
-        IS_ENDING.store(true, Ordering::Relaxed);
-
-        // A second ctrl-c does not wait.
-        _ = tokio::time::timeout(GRACE, self.interrupt.recv()).await;
-        cleanup::run_all();
-        terminal::restore();
-        std::process::exit(NOT_MET.into());
     }
+    IS_ENDING.store(true, Ordering::Relaxed);
+
+    // A second ctrl-c does not wait.
+    let interrupted = async { while requests.recv().await == Some(Request::End) {} };
+    _ = tokio::time::timeout(GRACE, interrupted).await;
+    cleanup::run_all();
+    terminal::restore();
+    std::process::exit(NOT_MET.into());
 }

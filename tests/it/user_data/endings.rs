@@ -64,6 +64,20 @@ fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
     assert!(names(&runtime).is_empty());
 }
 
+#[slow]
+#[test]
+fn every_signal_that_would_end_the_app_restores_the_terminal() {
+    for signal in ["QUIT", "HUP", "USR1", "ALRM", "XCPU", "ABRT"] {
+        let folder = folder_with(LESSON);
+        let mut terminal = Terminal::start(folder.path(), "play flag.yaml");
+        terminal.sees("ctrl-q");
+
+        send_signal(signal, terminal.process_id());
+        assert!(terminal.ends().is_restored(), "{signal}");
+        assert!(names(&folder.path().join("crashes")).is_empty(), "{signal}");
+    }
+}
+
 /// A shell without job control gets ctrl-c together with podlab, as every shell does on Windows.
 #[test]
 fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
