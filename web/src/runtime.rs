@@ -20,6 +20,7 @@ use podlab_scenario::{Folder, Language, LanguageTag, Size, load, load_stored, ow
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_session::{Progress, Session};
+use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::web::{self, Occasion};
 use podlab_tui::app::{App, Start, computer, demonstration, history, is_only_watched, language};
 use podlab_tui::event::Event;
@@ -59,6 +60,7 @@ impl Runtime {
         let downloads = Downloads::default();
         computer::download_with(&mut app, Box::new(downloads.clone()));
         computer::save_by_download(&mut app);
+        leaving::ask_first(&mut app, Asking::Menu);
 
         Self {
             app,
@@ -106,7 +108,9 @@ impl Runtime {
             lesson_language: title.map(|title| wanted.shown(title).to_string()),
             is_finished: self.app.is_finished(),
             language: language.tag(),
-            has_unsaved_work: self.app.has_unsaved_work() || self.app.has_unsent_inputs(),
+            has_unsaved_work: self.app.has_unsaved_work()
+                || self.app.has_unsent_inputs()
+                || self.app.save_error().is_some(),
             download: self.downloads.take_wanted(),
             saved: folder::encode(computer::take_saved(&mut self.app)),
             calls: take(&mut page.calls),
@@ -121,7 +125,7 @@ impl Runtime {
     fn execute(&mut self, request: Request, response: &mut Response) -> Result<(), String> {
         match request {
             Request::Start { progress, language } => self.start(progress.as_deref(), &language)?,
-            Request::Clock { seconds } => self.set_clock(seconds)?,
+            Request::Clock { seconds } => self.set_clock(seconds),
             Request::TerminalView { columns, rows } => {
                 if let Some(View::Page(page)) = self.view.replace(View::terminal(columns, rows)) {
                     page.close(&mut self.app);
@@ -219,12 +223,12 @@ impl Runtime {
         stored.map_or(Ok(()), |text| history::merge(&mut self.app, text))
     }
 
-    fn set_clock(&mut self, seconds: u64) -> Result<(), String> {
+    fn set_clock(&mut self, seconds: u64) {
         if self.seconds.replace(seconds) > 0 {
-            return Ok(());
+            return;
         }
         let seconds = Rc::clone(&self.seconds);
-        history::keep(&mut self.app, Box::new(move || seconds.get()), None)
+        history::keep(&mut self.app, Box::new(move || seconds.get()), None);
     }
 
     fn add_lessons(&mut self, lessons: &[LessonFile], course: Option<&str>) -> Result<(), String> {

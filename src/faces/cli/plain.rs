@@ -11,6 +11,7 @@ use podlab_app::lab::playback::Audience;
 use podlab_app::plain::block::Block;
 use podlab_tui::App;
 use podlab_tui::app::computer::is_downloading;
+use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::playback;
 use podlab_tui::plain::PlainMode;
 
@@ -34,6 +35,7 @@ pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;
+        leaving::ask_first(player.app, Asking::Warning);
         playback::play_for(player.app, Audience::Reader);
         // Reading and writing fail once the terminal is gone, which is a normal end.
         player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })

@@ -17,14 +17,14 @@ use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size, catalog};
 use podlab_session::attempt::Attempt;
-use podlab_session::{ProgressStore, quoted};
+use podlab_session::quoted;
 use podlab_tui::app::clipboard::{self, Clipboard};
 use podlab_tui::app::computer::OwnFolder;
 use podlab_tui::app::exam_start;
 use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::playback;
 use podlab_tui::app::{App, Start};
-use podlab_tui::app::{computer, course, dashboard, keyboard, language, saved_file};
+use podlab_tui::app::{computer, course, dashboard, history, keyboard, language, saved_file};
 use podlab_tui::theme::Theme;
 
 use super::applied_folder::AppliedFolder;
@@ -348,7 +348,6 @@ fn prepare(app: &mut App, args: &args::Play) {
     computer::download_with(app, Downloads::new(args.fetch).in_background());
     if args.plain && io::stdin().is_terminal() {
         computer::save_in(app, Box::new(CurrentFolder));
-        leaving::ask_first(app, Asking::Warning);
     }
     if args.serve {
         app.serve();
@@ -510,6 +509,9 @@ fn run_until_left(app: &mut App, files: WatchedFiles, several_files: &[PathBuf])
 
 pub(super) fn save_at_end(app: &mut App) {
     app.close_attempt();
+    if let Some(error) = app.lost_attempt() {
+        warn(format_args!("your latest inputs were not saved: {error}"));
+    }
     if let Some(error) = app.lesson_list().save_error() {
         warn(format_args!("your progress was not saved: {error}"));
     }
@@ -525,7 +527,7 @@ pub(super) fn learners_app(
     let progress = options.progress.clone();
     let mut app = app(None, options)?;
     if let Some(path) = progress {
-        keep_history(&mut app, &path).map_err(io::Error::other)?;
+        keep_history(&mut app, &path);
     }
 
     if let Some(data) = environment::data_folder() {
@@ -575,10 +577,14 @@ fn add_folders(
 /// Builds the app, before it has a terminal.
 ///
 /// # Errors
-/// When the progress cannot be read or the scenario's cluster cannot be built.
+/// When the scenario's cluster cannot be built.
 pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
-    let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
-    let mut lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
+    let mut lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
+    let mut damaged_progress = None;
+    if let Some(file) = options.progress.map(ProgressFile) {
+        damaged_progress = file.set_aside_if_damaged();
+        lesson_list.keep_in(Box::new(file));
+    }
     lesson_list.size = environment::size_or(Size::Full).map_err(io::Error::other)?;
     let given = options.language.map(LanguageTag::own_words);
     let language = given.or(lesson_list.language()).or_else(environment::system_language);
@@ -596,6 +602,9 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;
         app.settle();
+    }
+    if let Some(path) = damaged_progress {
+        history::report_set_aside(&mut app, &path.display().to_string());
     }
     Ok(app)
 }

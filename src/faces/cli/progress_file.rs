@@ -35,6 +35,50 @@ impl ProgressFile {
         text::decode(&fs::read(&self.0)?).map_err(io::Error::other)
     }
 
+    /// Moves a file that is empty, truncated or otherwise damaged out of the way, and says so.
+    /// Returns its new path.
+    pub(super) fn set_aside_if_damaged(&self) -> Option<PathBuf> {
+        // To read it, the folder need neither exist nor be writable.
+        self.damage()?;
+
+        let path = self.0.display();
+        match self.set_aside() {
+            Ok(moved) => {
+                let (aside, damage) = moved?;
+                warn(format_args!("{path}: {damage}; it was moved to {}", aside.display()));
+                Some(aside)
+            }
+            Err(error) => {
+                warn(format_args!("{path} is damaged, and cannot be moved: {error}"));
+                None
+            }
+        }
+    }
+
+    /// Returns the new path and the damage; `None` if another podlab was faster.
+    fn set_aside(&self) -> io::Result<Option<(PathBuf, String)>> {
+        let _lock = self.lock()?;
+        let Some(damage) = self.damage() else { return Ok(None) };
+        // If only the history is damaged, the solved lessons remain.
+        let intact = self.load().ok();
+
+        let real = files::link_target(&self.0);
+        let aside = files::free_name(&real.with_added_extension("damaged"), |_| false);
+        fs::rename(&real, &aside)?;
+        if let Some(progress) = intact {
+            files::write_atomically(&real, progress.to_json().as_bytes())
+                .or_else(|error| fs::rename(&aside, &real).and(Err(error)))?;
+        }
+        Ok(Some((aside, damage)))
+    }
+
+    /// What is wrong with the contents. A file that cannot be read at all is not known to be
+    /// damaged, and [`ProgressStore::load`] reports it.
+    fn damage(&self) -> Option<String> {
+        let text = text::decode(&fs::read(&self.0).ok()?).map_err(|error| error.to_string());
+        text.and_then(|text| Progress::from_json(&text).and(Log::from_json(&text))).err()
+    }
+
     fn merge(&self, progress: &Progress) -> io::Result<()> {
         let _lock = self.lock()?;
         let text = match self.read() {
@@ -66,10 +110,10 @@ impl ProgressFile {
 
 /// Lets the app keep its history in the file at `path`. The progress of other devices is merged
 /// in: each file beside it with a name such as `progress-laptop.json`.
-pub(super) fn keep_history(app: &mut App, path: &Path) -> Result<(), String> {
+pub(super) fn keep_history(app: &mut App, path: &Path) {
     #[expect(clippy::disallowed_methods, reason = "the review goes by the calendar")]
     let clock = || SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
-    history::keep(app, Box::new(clock), Some(Box::new(ProgressFile(path.to_owned()))))?;
+    history::keep(app, Box::new(clock), Some(Box::new(ProgressFile(path.to_owned()))));
 
     // The folder is made when something is saved.
     for entry in fs::read_dir(files::folder_of(path)).into_iter().flatten().flatten() {
@@ -81,7 +125,6 @@ pub(super) fn keep_history(app: &mut App, path: &Path) -> Result<(), String> {
             }
         }
     }
-    Ok(())
 }
 
 impl LogStore for ProgressFile {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use podlab_scenario::{LanguageTag, Scenario};
 use podlab_tui::App;
+use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::author_pane::AuthorMode;
 
 use super::event_reader::has_to_end;
@@ -73,6 +74,7 @@ pub(super) fn play_file(
         app.settle();
     }
     app.show_author_pane(mode);
+    leaving::ask_first(&mut app, Asking::Menu);
     podlab_tui::app::keyboard::give_to_shell(&mut app);
 
     signals::catch()?;

@@ -199,9 +199,10 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
     is_full.set(true);
     assert_shows(&mut app, "'get nodes' enter wait:1s", "cannot be saved right now");
     assert_shows(&mut app, "? q", "This attempt is not saved");
+    assert_shows(&mut app, "wait:30s", "Your work is not saved");
     assert_eq!(commands(), 1);
     is_full.set(false);
-    press(&mut app, "esc wait:1s");
+    assert!(!press(&mut app, "esc wait:1s").contains("not saved"));
     assert_eq!(commands(), 2);
 }
 

@@ -81,7 +81,7 @@ fn the_cards_of_a_course_are_tested_with_its_lessons() {
 #[test]
 fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later() {
     let mut app = example_at_home();
-    history::keep(&mut app, Box::new(|| 1_800_000_000), None).unwrap();
+    history::keep(&mut app, Box::new(|| 1_800_000_000), None);
     let home = press(&mut app, "");
     assert_has(&home, &["Keep the bakery open", "Opening day", "Bad days", "0 of 6 solved"]);
     assert!(!home.contains("CKA") && !home.contains("Your lessons"), "{home}");
@@ -93,7 +93,7 @@ fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later(
     app.go_home();
     assert_shows(&mut app, "", "1 of 6 solved");
 
-    history::keep(&mut app, Box::new(|| 1_800_000_000 + 7 * 86_400), None).unwrap();
+    history::keep(&mut app, Box::new(|| 1_800_000_000 + 7 * 86_400), None);
     assert_shows(&mut app, "r", "Open a branch");
     assert!(app.session().unwrap().scenario().text.contains("Fresh bread"));
 }

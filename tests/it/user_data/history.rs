@@ -43,11 +43,13 @@ fn version_1_is_migrated_whole_and_the_file_of_another_device_is_merged_in() {
 }
 
 #[test]
-fn a_damaged_history_is_named_and_never_overwritten() {
+fn a_damaged_history_is_kept_aside_and_the_solved_lessons_remain() {
     let data = tempfile::tempdir().unwrap();
     let damaged = VERSION_2.replace("1798761600", "\"Monday\"");
     fs::write(data.path().join("progress.json"), &damaged).unwrap();
 
-    Terminal::at_home(data.path(), 200, 36).sees("its history cannot be read").ends();
-    assert_eq!(read(data.path().join("progress.json")), damaged);
+    Terminal::at_home(data.path(), 200, 36).sees("progress.json.damaged").sees("Scenarios");
+    assert_eq!(read(data.path().join("progress.json.damaged")), damaged);
+    let kept = parsed(&read(data.path().join("progress.json")));
+    assert_eq!(kept["scenarios"], parsed(VERSION_2)["scenarios"]);
 }

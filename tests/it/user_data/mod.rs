@@ -14,6 +14,8 @@ mod history;
 #[cfg(unix)]
 mod kubeconfig;
 #[cfg(unix)]
+mod leaving;
+#[cfg(unix)]
 mod manifests;
 mod pasting;
 mod progress;

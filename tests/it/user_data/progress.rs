@@ -75,6 +75,41 @@ fn podlabs_that_save_at_the_same_time_lose_nothing() {
     assert_eq!(file.load().unwrap().scenarios.len(), 12);
 }
 
+#[test]
+fn damaged_progress_is_kept_aside_and_the_app_opens() {
+    let data = folder_with(LESSON);
+    let damages: [(&[u8], _); 3] = [
+        (b"", "progress.json.damaged"),
+        (b"{\"scenarios\": {\"fl", "progress.json-2.damaged"),
+        (b"{\"last\": \"\xe5\x8f", "progress.json-3.damaged"),
+    ];
+    for (damaged, aside) in damages {
+        fs::write(data.path().join("progress.json"), damaged).unwrap();
+        assert_shows(&mut at_home(data.path()), "", "was damaged");
+        assert_eq!(fs::read(data.path().join(aside)).unwrap(), damaged);
+    }
+
+    let mut app = at_home(data.path());
+    play(&mut app, "flag");
+    press(&mut app, SOLVE);
+    assert!(is_solved(data.path(), "flag"));
+}
+
+#[test]
+fn progress_that_cannot_be_read_is_shown_as_not_saved_until_it_can_be() {
+    let data = folder_with(LESSON);
+    let file = data.path().join("progress.json");
+    fs::create_dir(&file).unwrap();
+    let mut app = at_home(data.path());
+    play(&mut app, "flag");
+    assert_shows(&mut app, SOLVE, "not saved");
+    assert!(!press(&mut app, "ctrl-q").contains("are saved"));
+
+    fs::remove_dir(&file).unwrap();
+    assert!(!press(&mut app, "esc wait:2s").contains("not saved"));
+    assert!(is_solved(data.path(), "flag"));
+}
+
 /// A file that is damaged meanwhile refuses the progress as a full disk does.
 #[test]
 fn progress_that_could_not_be_saved_is_saved_when_it_can_be_and_at_the_end() {

@@ -1,6 +1,7 @@
 //! `podlab join`: the app as a seat of a class.
 
 use std::io::Write;
+use std::path::Path;
 use std::time::Duration;
 
 use podlab_class_server::client::seat_secret;
@@ -57,6 +58,7 @@ pub fn join(
     let client = connection.client(&runtime, out)?;
     let path = connection.file(&code, "json")?;
 
+    set_aside_if_damaged(&path)?;
     let has_seat = path.exists() && !args.new_seat;
     if args.name.is_some() && (has_seat || code.len() == SECRET_LENGTH) {
         warn("--name is ignored because this participant already has a name");
@@ -122,15 +124,35 @@ pub fn join(
         )?;
     } else if app.has_unsent_inputs() {
         network_error.report();
-        writeln!(
-            out,
-            "Your latest inputs did not reach the class. They will be sent when you rejoin."
-        )?;
+        let outlook =
+            if app.lost_attempt().is_none() { " They will be sent when you rejoin." } else { "" };
+        writeln!(out, "Your latest inputs did not reach the class.{outlook}")?;
     }
-    if data.is_some() && app.session().is_some() && !args.plain {
+    if data.is_some() && app.session().is_some() && app.lost_attempt().is_none() && !args.plain {
         writeln!(out, "Your work is saved on this computer. To open it, run: podlab replay")?;
     }
     Ok(0)
+}
+
+/// Moves a membership that is empty or truncated out of the way. The class still has the work.
+fn set_aside_if_damaged(path: &Path) -> std::io::Result<()> {
+    let is_json = |bytes: &[u8]| {
+        let text = files::decode("", bytes);
+        text.is_ok_and(|text| serde_json::from_str::<serde::de::IgnoredAny>(&text).is_ok())
+    };
+    let is_damaged = files::read_file(path).is_ok_and(|bytes| !is_json(&bytes));
+    if !is_damaged {
+        return Ok(());
+    }
+
+    let aside = files::free_name(&path.with_added_extension("damaged"), |_| false);
+    std::fs::rename(path, &aside)?;
+    warn(format_args!(
+        "your saved membership is damaged, and was moved to {}; to return to your earlier work, \
+         join with your personal link or your seat code, which the teacher can look up",
+        aside.display()
+    ));
+    Ok(())
 }
 
 /// Exchanges with the class while `is_pending` holds, for five seconds at most.

@@ -1,13 +1,14 @@
 //! What an action does on every screen that does not handle it itself.
 
 use podlab_app::action::{Action, ClassCommand, TimeCommand, View};
-use podlab_app::class::quit_question;
+use podlab_app::class::ClassLink;
 use podlab_app::guidance::ending;
 use podlab_app::guidance::shortcut::Travel;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
 use podlab_scenario::draw::card::CardDraw;
 
+use super::leaving::{self, Departure};
 use super::ui::Ui;
 use crate::screen::command::CommandLine;
 use crate::screen::confirm::Confirm;
@@ -55,15 +56,27 @@ pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
 /// Asks the question with this text id before the command is executed.
 pub(super) fn confirm(ui: &Ui, question: &str, command: UiCommand) -> UiCommand {
     // One question is enough, and the other one offers to save.
-    let is_leaving = matches!(command, UiCommand::Quit | UiCommand::Leave);
-    if is_leaving && super::leaving::would_ask(ui) {
+    let departure = match command {
+        UiCommand::Quit => Some(Departure::Quit),
+        UiCommand::Leave => Some(Departure::Home),
+        UiCommand::Restart => Some(Departure::Restart),
+        _ => None,
+    };
+    if departure.is_some_and(|departure| leaving::would_ask(ui, &departure)) {
         return command;
     }
     UiCommand::Open(Box::new(Confirm::new(ui.locale.text(question), command)))
 }
 
 pub(super) fn confirm_quit(ui: &Ui) -> UiCommand {
-    confirm(ui, quit_question(ui.class.as_ref()), UiCommand::Quit)
+    let question = if ui.class.as_ref().and_then(ClassLink::teacher).is_some() {
+        "class-confirm-quit"
+    } else if ui.lesson_list.is_saved() && ui.save_error().is_none() {
+        "confirm-quit"
+    } else {
+        "confirm-quit-briefly"
+    };
+    confirm(ui, question, UiCommand::Quit)
 }
 
 fn time_command(action: &Action) -> Option<TimeCommand> {

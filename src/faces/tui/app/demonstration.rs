@@ -122,6 +122,10 @@ pub(super) fn save(ui: &mut Ui, wall_micros: u64) -> Option<String> {
     teacher.demonstrations.save(&ui.active.as_ref()?.session, wall_micros)
 }
 
+pub(super) fn save_error(ui: &Ui) -> Option<&str> {
+    teacher(ui)?.demonstrations.save_error()
+}
+
 /// Returns the error if the last write fails.
 pub(super) fn close(ui: &mut Ui) -> Option<String> {
     let Role::Teacher(teacher) = &mut ui.class.as_mut()?.role else { return None };

@@ -8,6 +8,7 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_scenario::Scenario;
 
 use super::App;
+use super::leaving::Departure;
 use super::ui::Ui;
 use crate::screen::confirm::{Confirm, Offer};
 use crate::screen::ui_command::UiCommand;
@@ -17,16 +18,16 @@ pub fn show_if_new(app: &mut App, scenario: &Arc<Scenario>) -> bool {
     is_new(&app.ui, scenario) && show(&mut app.ui, scenario)
 }
 
-/// Shows the start screen in place of a command that would begin an exam. Returns whether it has.
-pub(super) fn intercepts(ui: &mut Ui, command: &UiCommand) -> bool {
+/// Shows the start screen in place of a departure that would begin an exam. Returns whether it has.
+pub(super) fn intercepts(ui: &mut Ui, departure: &Departure) -> bool {
     // Scripts know no such screen, and in a class the teacher starts the clock.
     if ui.preferences.keyboard == Keyboard::Script || ui.is_plain || ui.class.is_some() {
         return false;
     }
-    match command {
-        UiCommand::Play(scenario) => is_new(ui, scenario) && show(ui, scenario),
+    match departure {
+        Departure::Play(scenario) => is_new(ui, scenario) && show(ui, scenario),
         // Within a session, starting over has asked already.
-        UiCommand::Begin(scenario) => ui.active.is_none() && show(ui, scenario),
+        Departure::Begin(scenario) => ui.active.is_none() && show(ui, scenario),
         _ => false,
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn draw(
     hits: &mut HitAreas,
 ) -> Option<Position> {
     // Clicks and keys are judged by the area of the last frame.
-    ui.area = draw_class(ui, area, buffer, hits)?;
+    ui.area = draw_class(ui, draw_not_saved(ui, area, buffer), buffer, hits)?;
     ui.class_rows = area.height - ui.area.height;
     if let Some(loading) = &ui.loading {
         draw_loading(ui, loading.percent(), buffer);
@@ -67,10 +67,24 @@ pub(super) fn redraw(ui: &Ui) -> (Buffer, HitAreas) {
     let mut buffer = Buffer::empty(area);
     let mut hits = HitAreas::default();
 
+    let area = draw_not_saved(ui, area, &mut buffer);
     if draw_class(ui, area, &mut buffer, &mut hits).is_some() {
         draw_app(ui, &mut buffer, &mut hits);
     }
     (buffer, hits)
+}
+
+/// Draws a bar for as long as work is not saved; returns the area that is left.
+fn draw_not_saved(ui: &Ui, area: Rect, buffer: &mut Buffer) -> Rect {
+    if ui.save_error().is_none() {
+        return area;
+    }
+    let rest = Rect { height: area.height.saturating_sub(1), ..area };
+    let columns = usize::from(area.width).saturating_sub(2);
+    let row = format!(" {} ", text::fit(&ui.locale.text("work-not-saved"), columns, ""));
+    let style = ui.theme.style(Meaning::Bad).add_modifier(Modifier::REVERSED);
+    text::put_at(buffer, area, (0, rest.height), &row, style);
+    rest
 }
 
 /// Draws the bar of the class; returns the area that is left for the app, or `None` if the

@@ -2,22 +2,25 @@
 
 use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::review::Clock;
+use podlab_app::symbols::Meaning;
 use podlab_session::Progress;
 use podlab_session::review::{Log, LogStore};
 
 use super::App;
 
 /// From now on the app dates what the learner does, and adds it to `store`.
-///
-/// # Errors
-/// When the store cannot be read.
-pub fn keep(app: &mut App, clock: Clock, store: Option<Box<dyn LogStore>>) -> Result<(), String> {
+pub fn keep(app: &mut App, clock: Clock, store: Option<Box<dyn LogStore>>) {
     let list = &mut app.ui.lesson_list;
     list.review_mut().clock = Some(clock);
     list.review_mut().store = store;
-    list.review_mut().merge_and_save()?;
+    list.load_review();
     catch_up(app);
-    Ok(())
+}
+
+/// Tells the learner that a damaged `progress.json` was moved to `file`.
+pub fn report_set_aside(app: &mut App, file: &str) {
+    let text = app.ui.locale.with("progress-set-aside", &[("file", file.into())]);
+    app.ui.notifier.show_persistent(text, Meaning::Warning);
 }
 
 /// Adds a `progress.json` of any version to the learner's progress.

@@ -19,7 +19,7 @@ use podlab_session::{Input, Session, written_files};
 
 use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
-use super::{dashboard, default_action, experiment, shell};
+use super::{dashboard, experiment, shell};
 use crate::screen::lab::{FailureList, HistoryScreen};
 use crate::screen::panes;
 use crate::screen::ui_command::UiCommand;
@@ -201,10 +201,7 @@ pub(crate) fn finish_skip(ui: &mut Ui) {
 /// Goes from one session to another, and asks first if that would lose something.
 pub(super) fn visit(ui: &mut Ui, name: &str) {
     let play = ui.lesson_list.find(name).map_or_else(UiCommand::ShowMessage, UiCommand::Play);
-    ui.execute(match ui.has_unsaved_work() {
-        true => default_action::confirm(ui, "confirm-unsaved", play),
-        false => play,
-    });
+    ui.execute(play);
 }
 
 /// Whoever has come for the lab wants to choose a failure.

@@ -108,7 +108,6 @@ use crate::event::{Event, MouseAction};
 use crate::hit::HitAreas;
 use crate::screen::PastedKeys;
 use crate::screen::home::Arrival;
-use crate::screen::ui_command::UiCommand;
 use crate::theme::Theme;
 use author_pane::{AuthorMode, AuthorPane};
 use early_command::EarlyCommand;
@@ -307,7 +306,7 @@ impl App {
     }
 
     fn retry_saving(&mut self, wall_micros: u64) {
-        if !self.ui.has_failed_to_save() {
+        if self.ui.save_error().is_none() {
             return;
         }
 
@@ -387,7 +386,7 @@ impl App {
             || self.ui.computer.needs_ticks()
             || self.ui.keys.literal.needs_ticks()
             || self.ui.keys.held_hint.is_some()
-            || self.ui.has_failed_to_save()
+            || self.ui.save_error().is_some()
     }
 
     /// Whether simulated time runs.
@@ -404,7 +403,7 @@ impl App {
     /// A page cannot end, so there quitting leads home.
     pub fn go_home_if_over(&mut self) {
         if std::mem::take(&mut self.ui.is_over) {
-            self.ui.execute(UiCommand::Leave);
+            leaving::leave(&mut self.ui, leaving::Departure::Home);
         }
     }
 
@@ -497,6 +496,18 @@ impl App {
     /// not be saved so far.
     pub fn close_attempt(&mut self) {
         self.ui.close_attempt();
+    }
+
+    /// Why some of the open session or of the progress is not saved, if that is so.
+    #[must_use]
+    pub fn save_error(&self) -> Option<&str> {
+        self.ui.save_error()
+    }
+
+    /// Why an attempt was closed without its latest inputs, if one ever was.
+    #[must_use]
+    pub fn lost_attempt(&self) -> Option<&str> {
+        self.ui.lost_attempt.as_deref()
     }
 
     /// Whether the open session is somebody else's.

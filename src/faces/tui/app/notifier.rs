@@ -167,12 +167,7 @@ impl Notifier {
         }
     }
 
-    /// Tells that the progress can no longer be saved, or that it is saved again.
-    pub(super) fn report_progress_saving(&mut self, error: Option<&str>, locale: &Locale) {
-        match error {
-            Some(error) => self
-                .show(locale.with("progress-not-saved", &[("error", error.into())]), Meaning::Bad),
-            None => self.show(locale.text("progress-saved"), Meaning::Good),
-        }
+    pub(super) fn report_unsaved_progress(&mut self, error: &str, locale: &Locale) {
+        self.show(locale.with("progress-not-saved", &[("error", error.into())]), Meaning::Bad);
     }
 }

@@ -9,7 +9,7 @@ use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::Scenario;
 
 use super::App;
-use crate::screen::ui_command::UiCommand;
+use super::leaving::{self, Departure};
 
 impl App {
     /// Whether the open lesson has been played to its end.
@@ -44,7 +44,7 @@ impl App {
     pub fn go_home(&mut self) {
         self.cancel_loading();
         if self.ui.active.is_some() {
-            super::leaving::leave(&mut self.ui, UiCommand::Leave);
+            leaving::leave(&mut self.ui, Departure::Home);
         }
         self.ui.is_dirty = true;
         self.settle();

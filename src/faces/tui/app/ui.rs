@@ -32,7 +32,7 @@ use super::computer::Computer;
 use super::home::{self, HomeState};
 use super::keyboard::{self, KeyState};
 use super::layout::Layout;
-use super::leaving::{self, Leaving};
+use super::leaving::{self, Departure, Leaving};
 use super::notifier::Notifier;
 use super::saved_file::OpenedSignal;
 use super::screen_stack::{LESSON_DEPTH, ScreenStack};
@@ -63,6 +63,8 @@ pub(crate) struct Ui {
     pub(super) opened_signal: OpenedSignal,
     pub(crate) preferences: Preferences,
     pub(super) attempts: Attempts,
+    /// Why an attempt was closed without its latest inputs, if one ever was.
+    pub(super) lost_attempt: Option<String>,
     /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
     pub(super) loading: Option<Loading>,
     /// Where the open session comes from.
@@ -73,7 +75,7 @@ pub(crate) struct Ui {
     /// That of the web app.
     pub(super) editor: Option<OpenEditor>,
     pub(super) area: Rect,
-    /// The rows that the lines of a class took from the last frame.
+    /// The rows that the lines of a class, or about unsaved work, took from the last frame.
     pub(super) class_rows: u16,
     pub(super) keys: KeyState,
     pub(super) shell_requested: bool,
@@ -108,6 +110,7 @@ impl Ui {
             opened_signal: OpenedSignal::default(),
             preferences: Preferences::default(),
             attempts: Attempts::default(),
+            lost_attempt: None,
             loading: None,
             origin: None,
             host: Box::new(NoHostServices),
@@ -297,7 +300,6 @@ impl Ui {
 
     pub(crate) fn execute(&mut self, command: UiCommand) {
         match command {
-            _ if super::exam_start::intercepts(self, &command) => {}
             UiCommand::Handled => {}
             UiCommand::Dashboard(command) => super::dashboard::execute(self, command),
             UiCommand::Action(action) => self.dispatch_at(LESSON_DEPTH, &action),
@@ -326,36 +328,18 @@ impl Ui {
             UiCommand::SetLanguage(language) => self.choose_language(language),
             UiCommand::NextLanguage => self.choose_language(self.locale.next_language()),
             UiCommand::Class(command) => class_command::execute(self, command),
-            UiCommand::Quit | UiCommand::Leave | UiCommand::Visit(_) => {
-                leaving::request(self, command)
-            }
-            UiCommand::SaveAndLeave(command) => leaving::save_and_leave(self, *command),
-            UiCommand::LeaveUnsaved(command) => leaving::leave(self, *command),
 
-            UiCommand::Play(scenario) => {
-                let result = self.play(scenario);
-                self.notifier.show_error(result);
-                super::lab::greet(self);
-            }
-            UiCommand::Resume(lesson) => {
-                let result = self.resume(&lesson);
-                self.notifier.show_error(result);
-            }
-            UiCommand::Begin(scenario) | UiCommand::StartExam(scenario) => {
-                let result = self.open(scenario);
-                self.notifier.show_error(result);
-            }
-            UiCommand::Restart => {
-                if let Some(session) = self.session() {
-                    // The session of an author or of a class follows its file or server, so it has the latest text.
-                    let origin = self
-                        .origin
-                        .as_ref()
-                        .filter(|_| !self.ends_on_leave && self.class.is_none());
-                    let scenario = origin.map_or(session.scenario(), |origin| &origin.opened);
-                    self.execute(UiCommand::Begin(Arc::clone(scenario)));
-                }
-            }
+            UiCommand::Quit => leaving::request(self, Departure::Quit),
+            UiCommand::Leave => leaving::request(self, Departure::Home),
+            UiCommand::Restart => leaving::request(self, Departure::Restart),
+            UiCommand::Play(scenario) => leaving::request(self, Departure::Play(scenario)),
+            UiCommand::Begin(scenario) => leaving::request(self, Departure::Begin(scenario)),
+            UiCommand::Resume(lesson) => leaving::request(self, Departure::Resume(lesson)),
+            UiCommand::Visit(name) => super::lab::visit(self, &name),
+            UiCommand::ConfirmQuit => self.execute(default_action::confirm_quit(self)),
+            UiCommand::SaveAndLeave(departure) => leaving::save_and_leave(self, departure),
+            UiCommand::LeaveUnsaved(departure) => leaving::leave(self, departure),
+            UiCommand::StartExam(scenario) => self.begin(scenario),
             UiCommand::RunSavedFile(session) => super::saved_file::run(self, *session),
 
             UiCommand::Kubectl(line) => {
@@ -451,6 +435,20 @@ impl Ui {
         let session = self.new_session(&scenario)?;
         self.attach(session, Opening::New);
         Ok(())
+    }
+
+    /// Like [`Self::open`], and shows the error.
+    pub(super) fn begin(&mut self, scenario: Arc<Scenario>) {
+        let result = self.open(scenario);
+        self.notifier.show_error(result);
+    }
+
+    pub(super) fn restart(&mut self) {
+        let Some(session) = self.session() else { return };
+        // The session of an author or of a class follows its file or server, so it has the latest text.
+        let origin = self.origin.as_ref().filter(|_| !self.ends_on_leave && self.class.is_none());
+        let scenario = origin.map_or(session.scenario(), |origin| &origin.opened);
+        self.begin(Arc::clone(scenario));
     }
 
     pub(super) fn new_session(&self, scenario: &Arc<Scenario>) -> Result<Session, SessionError> {
@@ -597,9 +595,11 @@ impl Ui {
 
     pub(super) fn save_attempt(&mut self, wall_micros: u64) {
         let Some(active) = &self.active else { return };
+        let had_failed = self.save_error().is_some();
         let error = self.attempts.save(&active.session, wall_micros);
         let error = error.or(demonstration::save(self, wall_micros));
         self.notifier.report_unsaved_attempt(error, &self.locale);
+        self.report_recovery(had_failed);
     }
 
     pub(super) fn close_attempt(&mut self) {
@@ -608,6 +608,9 @@ impl Ui {
         let Some(active) = &self.active else { return };
         let error = self.attempts.close(&active.session, &mut self.lesson_list);
         let error = error.or(demonstration::close(self));
+        if error.is_some() {
+            self.lost_attempt.clone_from(&error);
+        }
         self.notifier.report_unsaved_attempt(error, &self.locale);
     }
 
@@ -615,11 +618,19 @@ impl Ui {
         let had_failed = self.lesson_list.save_error().is_some();
         self.lesson_list.merge_and_save();
 
-        // The user hears of the first failure, and of the success that ends a series of them.
-        let error = self.lesson_list.save_error();
-        if had_failed != error.is_some() {
-            self.notifier.report_progress_saving(error, &self.locale);
-            self.is_dirty = true;
+        // The user hears the reason of the first failure. A bar stays for as long as they last.
+        if let Some(error) = self.lesson_list.save_error().filter(|_| !had_failed) {
+            self.notifier.report_unsaved_progress(error, &self.locale);
+        }
+        self.report_recovery(had_failed);
+    }
+
+    /// Tells the user if everything is saved again, and redraws the bar if that has changed.
+    fn report_recovery(&mut self, had_failed: bool) {
+        let has_failed = self.save_error().is_some();
+        self.is_dirty |= had_failed != has_failed;
+        if had_failed && !has_failed {
+            self.notifier.show(self.locale.text("progress-saved"), Meaning::Good);
         }
     }
 
@@ -630,8 +641,10 @@ impl Ui {
         }
     }
 
-    pub(crate) fn has_failed_to_save(&self) -> bool {
-        self.lesson_list.save_error().is_some() || self.attempts.has_failed_to_save()
+    /// Why some of the open session or of the progress is not saved, if that is so.
+    pub(crate) fn save_error(&self) -> Option<&str> {
+        let of_session = self.attempts.save_error().or(demonstration::save_error(self));
+        of_session.or(self.lesson_list.save_error())
     }
 
     fn choose_language(&mut self, language: Language) {

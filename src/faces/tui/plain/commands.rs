@@ -183,6 +183,10 @@ impl PlainMode {
         }
 
         app.settle();
+        // There is no bar here that could stay on the screen.
+        if app.save_error().is_some() && crate::app::leaving::is_asking(&app.ui) {
+            blocks.push(Block::Text(app.ui.locale.text("work-not-saved")));
+        }
         blocks.extend(self.poll(app));
         blocks
     }

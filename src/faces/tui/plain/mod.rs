@@ -97,7 +97,7 @@ impl PlainMode {
         }
 
         // Other persistent messages point to the story, which is printed here anyway.
-        let is_unsaved = app.ui.has_failed_to_save();
+        let is_unsaved = app.ui.save_error().is_some();
         let message =
             app.ui.notifier.dismiss().filter(|message| is_unsaved || !message.is_persistent);
         let mut blocks: Vec<Block> =

@@ -13,7 +13,6 @@ use podlab_app::target::Target;
 use podlab_engine::Sort;
 use podlab_model::{Kind, suggest};
 
-use super::confirm::Confirm;
 use super::ui_command::UiCommand;
 use super::{Cover, Screen};
 use crate::hit::HitAreas;
@@ -64,11 +63,7 @@ impl CommandLine {
             "" => return vec![UiCommand::Close],
             "q" | "quit" if is_scripted => return vec![UiCommand::Quit],
             // It may be vim's habit, and not meant for podlab.
-            "q" | "quit" => {
-                let question = context.text(podlab_app::class::quit_question(context.class));
-                let question = Confirm::new(question, UiCommand::Quit);
-                return vec![UiCommand::Close, UiCommand::Open(Box::new(question))];
-            }
+            "q" | "quit" => return vec![UiCommand::Close, UiCommand::ConfirmQuit],
             "home" => return vec![UiCommand::Leave],
             "restart" => return vec![UiCommand::Restart],
             "help" => {

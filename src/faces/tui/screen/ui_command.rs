@@ -17,6 +17,7 @@ use podlab_session::{Fault, Session};
 
 use super::Screen;
 use super::class::seat_menu;
+use crate::app::leaving::Departure;
 
 /// What a screen asks the app to do.
 pub enum UiCommand {
@@ -50,10 +51,12 @@ pub enum UiCommand {
     RunSavedFile(Box<Session>),
     Leave,
     Quit,
-    /// Save the user's work, then execute this `Leave`, `Quit` or `Visit`.
-    SaveAndLeave(Box<Self>),
-    /// Execute this `Leave`, `Quit` or `Visit` although work is lost.
-    LeaveUnsaved(Box<Self>),
+    /// Quit after a question, even if nothing would be lost.
+    ConfirmQuit,
+    /// Save the user's work, then depart.
+    SaveAndLeave(Departure),
+    /// Depart although work is lost.
+    LeaveUnsaved(Departure),
     /// Run kubectl with these arguments in a terminal that is free.
     Kubectl(String),
     Shell(ShellCommand),

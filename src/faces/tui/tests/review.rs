@@ -34,7 +34,7 @@ impl Device {
         );
         let seconds = Rc::new(Cell::new(1_800_000_000));
         let clock = Rc::clone(&seconds);
-        history::keep(&mut app, Box::new(move || clock.get()), None).unwrap();
+        history::keep(&mut app, Box::new(move || clock.get()), None);
 
         let mut progress = podlab_session::Progress::default();
         for (name, hints) in lessons {

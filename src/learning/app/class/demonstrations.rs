@@ -100,6 +100,11 @@ impl Demonstrations {
         self.open.as_mut()?.autosave.as_mut()?.save(session, &mut **store, wall_micros)
     }
 
+    /// Why the store lacks some of the open one, if it does.
+    pub fn save_error(&self) -> Option<&str> {
+        self.open.as_ref()?.autosave.as_ref()?.error.as_deref()
+    }
+
     /// Writes the open one for the last time; returns the error if that fails.
     pub fn close(&mut self, session: &Session) -> Option<String> {
         let store = self.store.as_mut()?;

@@ -68,12 +68,6 @@ impl SessionEnd {
     }
 }
 
-/// The text id of the question before the app quits.
-pub fn quit_question(link: Option<&ClassLink>) -> &'static str {
-    let is_teacher = link.is_some_and(|link| link.teacher().is_some());
-    if is_teacher { "class-confirm-quit" } else { "confirm-quit" }
-}
-
 impl ClassLink {
     pub fn of_seat(client: SeatClient, save: SaveSeat) -> Self {
         Self::new(Role::Seat(Box::new(Seat::new(client, save))))

@@ -333,12 +333,18 @@ impl Attempts {
         error
     }
 
-    pub fn has_failed_to_save(&self) -> bool {
-        self.autosave.as_ref().is_some_and(|autosave| autosave.has_failed)
+    /// Why the store lacks some of the open session, if it does.
+    pub fn save_error(&self) -> Option<&str> {
+        self.autosave.as_ref()?.error.as_deref()
     }
 
     /// Whether the open session is stored, and the last write has succeeded.
     pub fn is_saved(&self) -> bool {
-        self.autosave.as_ref().is_some_and(|autosave| !autosave.has_failed)
+        self.autosave.as_ref().is_some_and(|autosave| autosave.error.is_none())
+    }
+
+    /// Whether an attempt remains when the next one at its lesson begins. A browser has room for one.
+    pub fn keeps_earlier(&self) -> bool {
+        self.find_file.is_some()
     }
 }

@@ -20,7 +20,8 @@ pub(crate) struct Autosave {
     new_inputs: String,
     appended_bytes: usize,
     unsaved_micros: u64,
-    pub(crate) has_failed: bool,
+    /// Why the last write has failed, if it has.
+    pub(crate) error: Option<String>,
 }
 
 impl Autosave {
@@ -39,19 +40,23 @@ impl Autosave {
 
         // After a failed write the store may end in a partial line, so appending is not safe.
         let is_wasteful = self.appended_bytes > (self.text.len() / 8).max(APPENDED_BYTES_MIN);
-        let written = self.write(session, store, self.has_failed || is_wasteful);
+        let written = self.write(session, store, self.error.is_some() || is_wasteful);
 
-        let had_failed = std::mem::replace(&mut self.has_failed, written.is_err());
-        written.err().filter(|_| !had_failed)
+        let earlier = std::mem::replace(&mut self.error, written.err());
+        self.error.clone().filter(|_| earlier.is_none())
     }
 
-    /// Writes the attempt for the last time, without its outdated lines.
+    /// Writes the attempt for the last time, without its outdated lines. Fails only if the store
+    /// lacks some of the inputs.
     pub(crate) fn close(
         mut self,
         session: &Session,
         store: &mut dyn AttemptStore,
     ) -> Result<(), String> {
+        // On a full disk, there may be room for the last lines but not for a second copy.
+        let has_all_inputs = self.error.is_none() && self.write(session, store, false).is_ok();
         self.write(session, store, true)
+            .or_else(|error| if has_all_inputs { Ok(()) } else { Err(error) })
     }
 
     fn write(

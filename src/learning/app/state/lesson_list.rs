@@ -81,6 +81,29 @@ impl LessonList {
         Self::open(catalog::all().expect("a test loads the built-in scenarios"), store)
     }
 
+    /// Keeps the progress in this store from now on. If the store cannot be read, that is a
+    /// [`save_error`](Self::save_error) until it can.
+    pub fn keep_in(&mut self, store: Box<dyn ProgressStore>) {
+        match store.load() {
+            Ok(stored) => self.progress = stored,
+            Err(error) => self.save_error = Some(error),
+        }
+        self.store = Some(store);
+    }
+
+    /// Reads the history of the review. A failure is a [`save_error`](Self::save_error).
+    pub fn load_review(&mut self) {
+        if let Err(error) = self.review.merge_and_save() {
+            self.save_error = Some(error);
+        }
+    }
+
+    /// Whether there is a store, and it has all of the progress.
+    #[must_use]
+    pub fn is_saved(&self) -> bool {
+        self.store.is_some() && self.save_error.is_none()
+    }
+
     /// Adds one of the user's lessons. It takes the place of a built-in one of the same name.
     ///
     /// # Errors
