@@ -8,7 +8,7 @@ import { publishedCover } from "./site/cover.ts";
 import { downloadBytes, fetchForSimulation } from "./site/files.ts";
 import { fromLink, LINK_PREFIX } from "./site/link.ts";
 import { stopRecording } from "./site/recording.ts";
-import { load, loadAll, onStoredByOtherTab, setAside, store } from "./site/storage.ts";
+import { keep, load, loadAll, onStoredByOtherTab, setAside, store } from "./site/storage.ts";
 import {
   apply,
   hasUnsavedText,
@@ -53,7 +53,6 @@ let recoverable: string | null = null;
 let crashes = { count: 0, at: 0 };
 /** What was said of the last crash. It goes when the learner moves on. */
 let crashNotice: typeof notice.value = null;
-let hasWarnedOfStorage = false;
 /** Home does not need the module, so its download is shown only once somebody waits for it. */
 const download = { percent: 0, isAwaited: false };
 /** The terminal view, while it is shown. */
@@ -104,12 +103,6 @@ export function keepWaiting() {
 }
 
 export const stopSimulation = () => simulation.stop();
-
-function keep(key: string, value: string | null) {
-  if (store(key, value) || hasWarnedOfStorage) return;
-  hasWarnedOfStorage = true;
-  notify(text("notStored"));
-}
 
 /** If the storage is full, the attempts that were replaced make room for the one that is being played. */
 function keepAttempt(name: string, attempt: string) {
@@ -276,8 +269,14 @@ async function startSimulation() {
   last = null;
   opening = null;
   simulation = new Simulation({ onDownload, onDownloaded, onSlow, onSilent, onResponse, onCrash });
-  const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
-  if (error) setAside("progress");
+  const progress = load("progress");
+  const { error } = await send({ type: "start", progress, language: navigator.language });
+  if (error) {
+    // The response may have replaced it already, with the part that is intact.
+    setAside("progress", progress);
+    await send({ type: "start", progress: load("progress"), language: navigator.language });
+    notify(text("progressSetAside"), error);
+  }
   tellTime();
   tellMotion();
   // The hall of 5,000 servers takes hundreds of megabytes.
@@ -314,7 +313,7 @@ async function onCrash(kind: CrashKind, detail: string) {
   }
 
   // Going on from an earlier instant replaces the stored attempt with a shorter one. The first rewind has the whole.
-  if (!isClass && attempt !== null && crashes.count === 1) keep("crashed-attempt", attempt);
+  if (!isClass && attempt !== null && crashes.count === 1) store("crashed-attempt", attempt);
   crashNotice = notice.value;
   const restart = async () => {
     await startSimulation();

@@ -237,9 +237,14 @@ const TEXTS = {
     "无法以文本读取这个文件。请保存为 UTF-8。",
   ],
   notStored: [
-    "The browser cannot store more data. Export your progress before you close this tab.",
-    "瀏覽器無法再儲存資料。關閉分頁前請先匯出進度。",
-    "浏览器无法再保存数据。关闭标签页前请先导出进度。",
+    "Your work is not saved, because the browser refuses to store it. Export your attempt and your progress from the menu before you close this tab.",
+    "你的操作尚未儲存，因為瀏覽器拒絕儲存。關閉分頁前，請先從選單匯出紀錄與進度。",
+    "你的操作尚未保存，因为浏览器拒绝保存。关闭标签页前，请先从菜单导出记录和进度。",
+  ],
+  progressSetAside: [
+    "Your stored progress was damaged. podlab has kept a backup and started a new record.",
+    "已儲存的進度已損毀。podlab 已保留備份，並建立新的紀錄。",
+    "已保存的进度已损坏。podlab 已保留备份，并建立新的记录。",
   ],
   safariForgets: [
     "Safari deletes your progress after seven days without a visit. Export it from the menu, or add this page to the Home Screen or Dock and import it there.",

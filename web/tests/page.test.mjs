@@ -153,6 +153,29 @@ test("attempts of earlier releases go on, and one that replays differently is se
     assert.equal(await stored("replaced-attempt:helm"), different);
   }));
 
+test("work that the browser refuses is shown as not saved until it is stored", () =>
+  visit({}, async ({ page, url, sees, enter }) => {
+    await page.goto(`${url}#first-pod`);
+    await sees("step 1 of 6");
+    await page.evaluate(() => {
+      window.setItem = Storage.prototype.setItem;
+      Storage.prototype.setItem = () => {
+        throw new DOMException("full", "QuotaExceededError");
+      };
+    });
+    await enter("kubectl create namespace kept");
+    await sees("namespace/kept created");
+    const warning = page.locator(".storage-warning");
+    await warning.waitFor();
+
+    await page.evaluate(() => {
+      Storage.prototype.setItem = window.setItem;
+    });
+    await warning.waitFor({ state: "hidden" });
+    await page.reload();
+    await sees("namespace/kept created");
+  }));
+
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
   visit({}, async ({ page, url, sees, click, drop, picture }) => {
     await page.goto(`${url}#pending-cpu`);

@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import type { Call, Request } from "../protocol.ts";
 import { type TextId, text } from "../texts.ts";
-import { load, loadAll, setAside, store } from "./storage.ts";
+import { keep, load, loadAll, setAside, store } from "./storage.ts";
 
 // As `Transport` in src/learning/classroom/connection.rs asks.
 const CALL_INTERVAL_MILLIS = 100;
@@ -87,7 +87,7 @@ export async function enter(): Promise<Request> {
   if (secret)
     return { type: "teach", secret, client, demonstrations: loadAll(DEMONSTRATION_PREFIX), last: load(LAST_DEMONSTRATION_KEY) };
   const seat = load(SEAT_KEY) ?? JSON.stringify({ version: 1, secret: await join(location.hash.slice(1)) });
-  store(SEAT_KEY, seat);
+  keep(SEAT_KEY, seat);
   return { type: "join", seat, client };
 }
 

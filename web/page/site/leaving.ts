@@ -1,6 +1,7 @@
 // In bash ctrl-w deletes a word, and in a browser it closes the tab. No page can prevent that, but it can ask first.
 
 import { hasUnsavedWork } from "../app.ts";
+import { isNotSaved } from "./storage.ts";
 
 export function askBeforeLeaving() {
   // The browser keeps the w to itself, so the page sees only that ctrl went down in the shell and has not come up.
@@ -16,6 +17,6 @@ export function askBeforeLeaving() {
   });
 
   addEventListener("beforeunload", (event) => {
-    if (isCtrlDown || hasUnsavedWork()) event.preventDefault();
+    if (isCtrlDown || hasUnsavedWork() || isNotSaved.value) event.preventDefault();
   });
 }

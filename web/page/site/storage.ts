@@ -1,8 +1,17 @@
 // What the page keeps in localStorage. Writes are synchronous, so closing the tab cannot lose one.
 
+import { signal } from "@preact/signals";
+
 const PREFIX = "podlab:";
+const RETRY_MILLIS = 1000;
 /** Values that the browser has refused. They last as long as the tab. */
 const refused = new Map<string, string | null>();
+/** The keys among them that hold the learner's work. */
+const unsaved = new Set<string>();
+let isRetryDue = false;
+
+/** Whether closing the tab would lose work that the browser has refused. */
+export const isNotSaved = signal(false);
 
 export function load(key: string) {
   if (refused.has(key)) return refused.get(key) ?? null;
@@ -19,6 +28,8 @@ export function store(key: string, value: string | null) {
     if (value === null) localStorage.removeItem(PREFIX + key);
     else localStorage.setItem(PREFIX + key, value);
     refused.delete(key);
+    unsaved.delete(key);
+    isNotSaved.value = unsaved.size > 0;
     return true;
   } catch {
     refused.set(key, value);
@@ -26,10 +37,25 @@ export function store(key: string, value: string | null) {
   }
 }
 
+/** Stores the learner's work. If the browser refuses it, it is tried again until there is room. */
+export function keep(key: string, value: string | null) {
+  if (store(key, value)) return;
+  unsaved.add(key);
+  isNotSaved.value = true;
+  if (!isRetryDue) setTimeout(keepAgain, RETRY_MILLIS);
+  isRetryDue = true;
+}
+
+function keepAgain() {
+  isRetryDue = false;
+  for (const key of [...unsaved]) keep(key, load(key));
+}
+
 /** Moves a value that cannot be used out of the way, so that it is not overwritten. */
-export function setAside(key: string) {
-  store(`unusable:${key}`, load(key));
-  store(key, null);
+export function setAside(key: string, value = load(key)) {
+  // It is removed first, since a full storage has no room for two copies.
+  if (load(key) === value) store(key, null);
+  if (value !== null) store(`unusable:${key}`, value);
 }
 
 /** The values whose keys begin with `start`, by the rest of the key. */

@@ -15,9 +15,9 @@ import { Edge } from "./edge.tsx";
 import { Icon, Logo } from "./icon.tsx";
 import { Markup } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
-import { SafariWarning } from "./safari-warning.tsx";
 import { Shell } from "./shell.tsx";
 import { Side } from "./side.tsx";
+import { StorageWarning } from "./storage-warning.tsx";
 import { TimeBar } from "./time-bar.tsx";
 import { useRoom } from "./use-room.ts";
 
@@ -42,7 +42,7 @@ export function Lesson() {
         </button>
       </Header>
       <ClassBar />
-      <SafariWarning />
+      <StorageWarning />
       <main>
         <div class="telling">
           <Story story={parts.story.value} />

@@ -5,6 +5,7 @@ import { computed } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
 import { chooseView, keepWaiting, perform, stopSimulation } from "../app.ts";
 import { joinForm } from "../site/class.ts";
+import { isNotSaved } from "../site/storage.ts";
 import { isSilent, lesson, notice, parts, view, waiting } from "../state.ts";
 import { text } from "../texts.ts";
 import { focusShell, MEANING_ICONS } from "./action.tsx";
@@ -17,7 +18,7 @@ import { Lesson } from "./lesson.tsx";
 import { Copy } from "./markup.tsx";
 import { Menu } from "./menu.tsx";
 import { Presenter } from "./presenter.tsx";
-import { SafariWarning } from "./safari-warning.tsx";
+import { StorageWarning } from "./storage-warning.tsx";
 
 const hasDesk = computed(() => parts.desk.value !== null);
 const isPresenting = computed(() => Boolean(parts.class.value?.blackboard.presentation));
@@ -32,6 +33,7 @@ export function Page() {
       {!isTerminal && <Dialog />}
       <div class="overlays">
         {!isOpeningClass && <Progress />}
+        {!isTerminal && <NotSaved />}
         <Silence />
         <Notice />
         <div role="status">{!isTerminal && <Message />}</div>
@@ -70,8 +72,20 @@ function TerminalFrame({ isShown }: { isShown: boolean }) {
           <Menu />
         </header>
       )}
-      {isShown && <SafariWarning />}
+      {isShown && <StorageWarning />}
       <main id="terminal" />
+    </div>
+  );
+}
+
+/** For the screens without a `StorageWarning`, which is a row of a lesson. */
+function NotSaved() {
+  const isInLesson = !hasDesk.value && !isPresenting.value && parts.header.value;
+  if (!isNotSaved.value || isInLesson) return null;
+  return (
+    <div class="toast" role="alert">
+      <Icon name="warning" />
+      <p>{text("notStored")}</p>
     </div>
   );
 }
