@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use super::{Release, V0_6, V0_7, V0_8};
+use super::{Release, V0_6, V0_7, V0_8, V0_9};
 use crate::harness::{Terminal, podlab, slow};
 
 /// Runs a sample that has to exit with 0, and returns its failures.
@@ -31,7 +31,7 @@ fn the_shipped_experiments_still_meet_their_expectations() {
         "pending-pod",
         "pod-shutdown",
     ] {
-        for release in [V0_6, V0_7, V0_8] {
+        for release in [V0_6, V0_7, V0_8, V0_9] {
             assert!(
                 !failures_of(release, &format!("experiments/{name}.yaml")).is_empty(),
                 "{name}"
@@ -95,13 +95,23 @@ fn an_experiment_continues_with_the_text_that_was_edited_in_the_app() {
 #[slow]
 #[test]
 fn a_saved_dashboard_session_repeats_its_failures() {
-    let failures = failures_of(V0_8, "lab-1.yaml");
+    let of_0_8 = ["sigterm", "sigterm", "crash", "node-down", "master-down", "wrong-port"];
+    for (release, file, expected) in
+        [(V0_8, "lab-1.yaml", &of_0_8[..]), (V0_9, "lab-2.yaml", &["sigterm", "sigterm", "crash"])]
+    {
+        let failures = failures_of(release, file);
 
-    let names = failures.iter().map(|failure| failure["failure"].as_str().unwrap());
-    assert_eq!(
-        Vec::from_iter(names.filter(|name| !name.starts_with("kubectl"))),
-        ["sigterm", "sigterm", "crash", "node-down", "master-down", "wrong-port"]
-    );
+        let names = failures.iter().map(|failure| failure["failure"].as_str().unwrap());
+        assert_eq!(Vec::from_iter(names.filter(|name| !name.starts_with("kubectl"))), expected);
+    }
+}
+
+#[slow]
+#[test]
+fn a_narrated_scenario_that_was_watched_to_its_end_opens_there() {
+    let data = V0_9.data_folder("pod-shutdown-1");
+
+    Terminal::start(data.path(), "play pod-shutdown").sees("You are back at 1:00");
 }
 
 #[slow]

@@ -136,8 +136,23 @@ const V0_8: Release = Release {
     ),
 };
 
+const V0_9: Release = Release {
+    commit: "437505c22",
+    attempts: 8,
+    inputs: &[
+        "\"podlab-break\"",
+        "\"podlab-protect\"",
+        "\"podlab-command\"",
+        "true && repair\r",
+        "check\r",
+        "lesson: hand in",
+    ],
+    class_code: "F2SNK8",
+    at_the_seat: ("get configmap seated -o name", "configmap/seated\n"),
+};
+
 /// 0.1 had neither attempts nor classes.
-const RELEASES: [Release; 7] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8];
+const RELEASES: [Release; 8] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9];
 
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
@@ -250,6 +265,7 @@ fn progress_opens_whole_and_a_lesson_goes_on() {
         (V0_6, "hello-pod-1", "0:40"),
         (V0_7, "hello-pod-1", "4:31"),
         (V0_8, "hello-pod-1", "2:13"),
+        (V0_9, "hello-pod-1", "1:35"),
     ] {
         let stored: Value = serde_json::from_str(&release.read("progress.json")).unwrap();
         let progress = Progress::from_json(&release.read("progress.json")).unwrap();
