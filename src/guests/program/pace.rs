@@ -1,11 +1,11 @@
-//! A program under a CPU limit: its clock runs slow while it starts, and its requests wait.
+//! A program that is short of CPU: its clock runs slow while it starts, and its requests wait.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::BuiltinKind;
 use podlab_machine::image::stand_in;
-use podlab_machine::kernel::bandwidth::{self, Booking, Demand, START_MILLI};
+use podlab_machine::kernel::bandwidth::{self, Booking, Bottleneck, Demand, START_MILLI};
 use podlab_machine::kernel::{HostPid, Kernel};
 
 use super::Program;
@@ -15,25 +15,31 @@ use super::template::Scope;
 /// `http.server`. Source: measured with Python 3.11.
 const INTERPRETER_COST: SimDuration = SimDuration::from_millis(20);
 const HTTP_SERVER_COST: SimDuration = SimDuration::from_millis(130);
+/// How often a program that starts on a saturated machine looks at its share.
+const SHARE_INTERVAL: SimDuration = SimDuration::from_millis(500);
 
 /// Converts between the time since a program began and its age, by which its description goes.
-/// The two are the same unless a limit slows its start.
+/// The two are the same unless a limit or a saturated machine slows its start.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Pace {
     /// The limit in millicores.
     limit: Option<u64>,
-    /// The time and the age at which it got this limit.
+    /// The millicores that a saturated machine gives its start, if that is less than the limit.
+    share: Option<u64>,
+    /// The time and the age at which it got this limit and share.
     time: SimDuration,
     age: SimDuration,
     /// The age at which its start is over.
     start: SimDuration,
     is_starting: bool,
+    /// Whether the kernel knows what it uses.
+    is_announced: bool,
 }
 
 impl Pace {
     /// The millicores that the start gets.
     fn speed(self) -> u64 {
-        self.limit.map_or(START_MILLI, |limit| limit.min(START_MILLI))
+        self.share.or(self.limit).map_or(START_MILLI, |limit| limit.min(START_MILLI))
     }
 
     /// An age that it had before this limit gives a time that has passed.
@@ -64,24 +70,34 @@ impl Program {
         self.pace.age_at(now.since(self.started_at))
     }
 
-    /// Follows the container's limit. Returns when the start is over, if the limit slows it.
+    /// Follows the container's limit and share. While they slow the start, returns when to call again.
     pub(super) fn keep_pace(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
         let now = kernel.now;
         let limit = kernel.container_of(host).and_then(bandwidth::allowed_milli);
-        if limit != self.pace.limit {
-            let (time, age) = (now.since(self.started_at), self.age(now));
-            let start = self.start_length(limit, host, kernel);
-            self.pace = Pace { limit, time, age, start, is_starting: false };
-        } else if !self.pace.is_starting {
+        let is_due = self.pace.is_starting || !self.pace.is_announced;
+        if !is_due && limit == self.pace.limit {
             return None;
+        }
+
+        let share = if is_due { bandwidth::start_share(kernel, host) } else { None };
+        if (limit, share) != (self.pace.limit, self.pace.share) {
+            let (time, age) = (now.since(self.started_at), self.age(now));
+            let start = self.start_length(share.or(limit), host, kernel);
+            self.pace = Pace { limit, share, time, age, start, ..self.pace };
         }
 
         let started_at = self.due_at(self.pace.start);
         let is_starting = self.pace.speed() < START_MILLI && now < started_at;
-        self.pace.is_starting = is_starting;
+        self.pace = Pace { is_starting, is_announced: true, ..self.pace };
+
+        let (bottleneck, next_look) = match share {
+            Some(_) => (Bottleneck::Machine, started_at.min(now + SHARE_INTERVAL)),
+            None => (Bottleneck::Limit, started_at),
+        };
         let idle_milli = self.idle_milli(&Scope::for_process(host, kernel));
-        bandwidth::set_demand(kernel, host, Demand { idle_milli, is_starting });
-        is_starting.then_some(started_at)
+        let slow_start = is_starting.then_some(bottleneck);
+        bandwidth::set_demand(kernel, host, Demand { idle_milli, slow_start });
+        is_starting.then_some(next_look)
     }
 
     /// The age at which its last port opens.
@@ -137,7 +153,7 @@ impl Program {
         )
     }
 
-    /// Charges the CPU time of a request, whose response waits until the limit has granted that.
+    /// Charges the CPU time of a request, whose response waits until the container has got that.
     pub(super) fn work_on(
         &mut self,
         host: HostPid,
@@ -146,23 +162,20 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) {
         let weight = u64::from(request.weight.max(1));
-        if self.pace.limit.is_some() {
-            match bandwidth::book(kernel, host, socket, self.request_cost() * weight) {
-                Booking::InTime => {}
-                Booking::Late(_) => self.has_waited = true,
-                Booking::Dropped => return,
-            }
+        match bandwidth::book(kernel, host, socket, self.request_cost() * weight) {
+            Booking::InTime => {}
+            Booking::Late(_) => self.has_waited = true,
+            Booking::Dropped => return,
         }
         self.cpu_spent += self.counted_request_cost() * weight;
     }
 
     /// How many requests wait for CPU.
-    pub(super) fn requests_held(&self, host: HostPid, kernel: &Kernel<'_>) -> u64 {
-        let container = self.pace.limit.and_then(|_| kernel.container_of(host));
-        let backlog = container.map_or(0, |it| bandwidth::backlog(it, kernel.now).as_micros());
+    pub(super) fn requests_held(&self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
         match self.request_cost().as_micros() {
             0 => 0,
-            cost => backlog.div_ceil(cost),
+            _ if self.pace.limit.is_none() && !self.has_waited => 0,
+            cost => bandwidth::backlog(kernel, host).as_micros().div_ceil(cost),
         }
     }
 

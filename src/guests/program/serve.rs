@@ -129,7 +129,7 @@ impl Program {
         &self,
         listen: &ListenSpec,
         host: HostPid,
-        kernel: &Kernel<'_>,
+        kernel: &mut Kernel<'_>,
     ) -> bool {
         let held = self.requests_held(host, kernel);
         let places = || {

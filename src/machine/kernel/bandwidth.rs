@@ -5,12 +5,14 @@
 //! periods. Source: `Documentation/scheduler/sched-bwc.rst` of Linux.
 //!
 //! No timer runs for a period: those that have passed are worked out when somebody asks. Shells and
-//! tools are measured and not described, and wait in their [own account](super::cpu).
+//! tools are measured and not described, and wait in their [own account](super::cpu). If a saturated
+//! machine gives a container less than its limit, the work waits for that share instead.
 
 use podlab_engine::{SimDuration, SimTime, VecMap};
 
 use super::cgroup::{CFS_PERIOD, quota_of};
 use super::period_timer::PeriodTimer;
+use super::shares::RunQueue;
 use super::{Container, HostPid, Kernel, Sandbox};
 use crate::cri::SocketId;
 
@@ -19,9 +21,11 @@ use crate::cri::SocketId;
 pub const START_MILLI: u64 = 250;
 /// With more work than this in its queue, a server drops requests unanswered, as the kernel drops
 /// connections when the backlog of a listener is full. The figure is podlab's own.
-const BACKLOG_MAX: SimDuration = SimDuration::from_secs(30);
+pub(super) const BACKLOG_MAX: SimDuration = SimDuration::from_secs(30);
 /// A wait is remembered for longer than the usual period of a probe.
 const LATELY: SimDuration = SimDuration::from_secs(15);
+/// A shorter wait for a saturated machine explains nothing.
+const NOTICEABLE: SimDuration = SimDuration::from_millis(10);
 const PERIOD: SimDuration = SimDuration::from_micros(CFS_PERIOD);
 /// The microseconds that one millicore is of a period.
 const MILLICORE: u64 = CFS_PERIOD / 1_000;
@@ -32,8 +36,16 @@ const NO_QUOTA: u64 = u64::MAX;
 #[derive(Clone, Copy, Debug)]
 pub struct Demand {
     pub idle_milli: u64,
-    /// Whether it is starting, and wants more for that than the limit allows.
-    pub is_starting: bool,
+    /// Set while it is starting, and wants more for that than it gets.
+    pub slow_start: Option<Bottleneck>,
+}
+
+/// What keeps CPU time from a container.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bottleneck {
+    Limit,
+    /// Its share of a saturated machine.
+    Machine,
 }
 
 /// What becomes of the work of a request.
@@ -46,7 +58,7 @@ pub enum Booking {
     Dropped,
 }
 
-/// What waits for a container's quota.
+/// What waits for a container's CPU time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Throttling {
     Start,
@@ -63,6 +75,14 @@ pub enum Throttling {
 pub(crate) struct Bandwidth {
     pub(super) timer: PeriodTimer,
     work: Option<Box<DescribedWork>>,
+    /// Set if it has last waited for the machine, and not for its limit.
+    shortage: Option<Shortage>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Shortage {
+    Start,
+    Request { done_at: SimTime, wait: SimDuration },
 }
 
 /// Only a container with a limit and a described program has this.
@@ -190,6 +210,20 @@ impl Bandwidth {
             self.timer.set_always_busy(now, work.periods.terms.uses_every_period());
         }
     }
+
+    fn note_wait(&mut self, now: SimTime, wait: SimDuration, bottleneck: Bottleneck) {
+        let done_at = now + wait;
+        match (bottleneck, &mut self.work) {
+            (Bottleneck::Machine, _) if wait >= NOTICEABLE => {
+                self.shortage = Some(Shortage::Request { done_at, wait });
+            }
+            (Bottleneck::Limit, Some(work)) => {
+                work.last_wait = Some((done_at, wait));
+                self.shortage = None;
+            }
+            _ => {}
+        }
+    }
 }
 
 impl DescribedWork {
@@ -201,7 +235,7 @@ impl DescribedWork {
 
     fn revise(&mut self, now: SimTime, quota: u64) {
         let idle_milli = self.demands.values().map(|it| it.idle_milli).fold(0, u64::saturating_add);
-        let is_starting = self.demands.values().any(|it| it.is_starting);
+        let is_starting = self.demands.values().any(|it| it.slow_start == Some(Bottleneck::Limit));
         let terms = Terms { quota, idle: idle_milli.saturating_mul(MILLICORE), is_starting };
 
         // A wait under another limit says nothing about this one.
@@ -216,11 +250,17 @@ impl DescribedWork {
 
 impl Container {
     /// The CPU time that it has got, of all that its processes have `counted` since its start.
-    pub(crate) fn granted_cpu(&self, now: SimTime, counted: u64) -> u64 {
-        let Some(work) = &self.bandwidth.work else { return counted };
-        let Periods { owed, throttled, .. } = work.periods.ended_at(now);
-        let withheld = throttled.counted.saturating_add(owed);
-        counted.saturating_add(throttled.granted).saturating_sub(withheld)
+    /// `run_queue` has advanced to `now`.
+    pub(crate) fn granted_cpu(&self, now: SimTime, counted: u64, run_queue: &RunQueue) -> u64 {
+        let throttled = self.throttled(now);
+        let withheld = [throttled.counted, self.backlog(now, run_queue), run_queue.lost(self.id)];
+        withheld.into_iter().fold(counted.saturating_add(throttled.granted), u64::saturating_sub)
+    }
+
+    /// The work of requests that waits for its limit or for the machine, in microseconds.
+    fn backlog(&self, now: SimTime, run_queue: &RunQueue) -> u64 {
+        let owed = self.bandwidth.work.as_ref().map_or(0, |it| it.periods.ended_at(now).owed);
+        owed.max(run_queue.backlog(now, self.id))
     }
 
     pub(super) fn throttled(&self, now: SimTime) -> Throttled {
@@ -243,13 +283,26 @@ pub fn allowed_milli(container: &Container) -> Option<u64> {
     Some(quota_of(limit) / MILLICORE)
 }
 
+/// The millicores that a start gets, if the machine is so busy that this slows it more than a limit.
+pub fn start_share(kernel: &mut Kernel<'_>, host: HostPid) -> Option<u64> {
+    let container = container_mut(kernel.sandbox, host)?;
+    kernel.shared.run_queue.share(kernel.now, container).filter(|share| *share < START_MILLI)
+}
+
 /// Says what a program uses from now on. It has to say so again when the limit has changed.
 pub fn set_demand(kernel: &mut Kernel<'_>, host: HostPid, demand: Demand) {
     let now = kernel.now;
-    let Some(container) = container_mut(kernel, host) else { return };
-    let quota = allowed_milli(container).map_or(NO_QUOTA, quota_of);
+    let Some(container) = container_mut(kernel.sandbox, host) else { return };
+    kernel.shared.run_queue.set_demand(now, container, host, demand);
 
-    let Bandwidth { timer, work } = &mut container.bandwidth;
+    let limit = allowed_milli(container);
+    let Bandwidth { timer, work, shortage } = &mut container.bandwidth;
+    *shortage = (demand.slow_start == Some(Bottleneck::Machine)).then_some(Shortage::Start);
+    if limit.is_none() && work.is_none() {
+        return;
+    }
+
+    let quota = limit.map_or(NO_QUOTA, quota_of);
     let work = work.get_or_insert_with(|| DescribedWork::new(now, quota).into());
     work.demands.insert(host, demand);
     work.revise(now, quota);
@@ -264,32 +317,46 @@ pub fn book(
     work: SimDuration,
 ) -> Booking {
     let now = kernel.now;
-    let bandwidth = container_mut(kernel, host).map(|it| &mut it.bandwidth);
-    let Some(Bandwidth { timer, work: Some(described) }) = bandwidth else {
-        return Booking::InTime;
-    };
-    timer.note_work(now, now + work);
+    let Some(container) = container_mut(kernel.sandbox, host) else { return Booking::InTime };
+    let has_limit = allowed_milli(container).is_some();
+    if has_limit {
+        container.bandwidth.timer.note_work(now, now + work);
+    }
     if work == SimDuration::ZERO {
         return Booking::InTime;
     }
 
-    let booking = described.periods.book(now, work);
+    let run_queue = &mut kernel.shared.run_queue;
+    let (booking, bottleneck) = match run_queue.book(now, container, work) {
+        Some(booking) => (booking, Bottleneck::Machine),
+        None => {
+            let described = container.bandwidth.work.as_mut().filter(|_| has_limit);
+            let booking = described.map_or(Booking::InTime, |it| it.periods.book(now, work));
+            if booking == Booking::Dropped {
+                run_queue.cancel(container.id, work);
+            }
+            (booking, Bottleneck::Limit)
+        }
+    };
+
     let (wait, until) = match booking {
         Booking::InTime => return booking,
         Booking::Late(wait) => (wait, Some(now + wait)),
         Booking::Dropped => (BACKLOG_MAX, None),
     };
-    timer.note_work(now, now + wait + work);
-    described.last_wait = Some((now + wait, wait));
+    if has_limit {
+        container.bandwidth.timer.note_work(now, now + wait + work);
+    }
+    container.bandwidth.note_wait(now, wait, bottleneck);
     kernel.shared.held_responses.insert(socket, until);
     booking
 }
 
-/// The work of requests that has to wait for a later period.
-#[must_use]
-pub fn backlog(container: &Container, now: SimTime) -> SimDuration {
-    let owed = container.bandwidth.work.as_ref().map_or(0, |it| it.periods.ended_at(now).owed);
-    SimDuration::from_micros(owed)
+/// The work of requests that has to wait in the container of a process.
+pub fn backlog(kernel: &mut Kernel<'_>, host: HostPid) -> SimDuration {
+    let Some(container) = container_mut(kernel.sandbox, host) else { return SimDuration::ZERO };
+    kernel.shared.run_queue.advance(kernel.now);
+    SimDuration::from_micros(container.backlog(kernel.now, &kernel.shared.run_queue))
 }
 
 /// How much longer the limit has made the start of a container.
@@ -298,9 +365,23 @@ pub fn start_delay(container: &Container, now: SimTime) -> SimDuration {
     container.throttled(now).start_delay
 }
 
-/// `None` if the limit holds nothing back at `now`, and has not just done so.
+/// What the start or the requests of a container have last waited for.
+#[must_use]
+pub fn bottleneck(container: &Container) -> Bottleneck {
+    if container.bandwidth.shortage.is_some() { Bottleneck::Machine } else { Bottleneck::Limit }
+}
+
+/// `None` if nothing is held back at `now`, or has just been.
 #[must_use]
 pub fn throttling(sandbox: &Sandbox, container: &Container, now: SimTime) -> Option<Throttling> {
+    match container.bandwidth.shortage {
+        Some(Shortage::Start) => return Some(Throttling::Start),
+        Some(Shortage::Request { done_at, wait }) if now < done_at + LATELY => {
+            return Some(Throttling::Requests(wait));
+        }
+        _ => {}
+    }
+
     let allowed = allowed_milli(container)?;
     let work = container.bandwidth.work.as_ref();
     let last_wait = work.and_then(|it| it.last_wait).filter(|(end, _)| now < *end + LATELY);
@@ -318,9 +399,9 @@ pub fn throttling(sandbox: &Sandbox, container: &Container, now: SimTime) -> Opt
     }
 }
 
-fn container_mut<'k>(kernel: &'k mut Kernel<'_>, host: HostPid) -> Option<&'k mut Container> {
-    let id = kernel.sandbox.processes.get(&host)?.container?;
-    kernel.sandbox.containers.get_mut(&id)
+fn container_mut(sandbox: &mut Sandbox, host: HostPid) -> Option<&mut Container> {
+    let id = sandbox.processes.get(&host)?.container?;
+    sandbox.containers.get_mut(&id)
 }
 
 /// `amount × numerator ÷ denominator`, without overflow.

@@ -85,7 +85,9 @@ impl Kernel<'_> {
             throttled_micros += process.cpu.throttled_micros();
         }
 
-        let used = container.granted_cpu(self.now, used);
+        let mut run_queue = self.shared.run_queue.clone();
+        run_queue.advance(self.now);
+        let used = container.granted_cpu(self.now, used, &run_queue);
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
             // A busy thread is throttled for the part of each period beyond the quota.

@@ -8,7 +8,9 @@ use podlab_engine::{SimDuration, SimTime};
 
 use super::Kernel;
 use super::bandwidth::allowed_milli;
+use super::cgroup::CFS_PERIOD;
 use super::process::HostPid;
+use super::shares::THREAD_MILLI;
 
 /// The cost of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
 /// `i=$((i+1))` a second on a desktop processor, bash a quarter of that; a container's share of a
@@ -27,6 +29,8 @@ const QUANTUM: u64 = 10_000;
 /// A busy loop is slowed further after every this many quanta, so that an hour of it is cheap to
 /// simulate.
 const SPINS_PER_SLOWDOWN: u64 = 100;
+/// A long loop on a saturated machine looks at its share again after this many microseconds.
+const SHARED_SLICE_MAX: u64 = 10_000_000;
 
 /// The CPU time of one process, and how far it has run ahead of the simulated clock.
 #[derive(Clone, Copy, Debug, Default)]
@@ -45,6 +49,8 @@ pub struct CpuAccount {
     interrupted_at: Option<SimTime>,
     /// The container's CPU limit in millicores if below one core; otherwise 0.
     quota: u64,
+    /// The millicores that it gets during this suspension, if a saturated machine slows it.
+    share: Option<u64>,
     throttled_micros: u64,
 }
 
@@ -69,7 +75,11 @@ impl CpuAccount {
         } else {
             0
         };
-        self.total.saturating_sub(self.within_quota(ahead))
+        let to_come = match self.share {
+            Some(share) => ahead.saturating_mul(share) / THREAD_MILLI,
+            None => self.within_quota(ahead),
+        };
+        self.total.saturating_sub(to_come)
     }
 
     #[must_use]
@@ -119,9 +129,9 @@ impl CpuAccount {
         }
 
         self.spins += 1;
+        self.share = None;
 
-        // A long busy loop makes fewer turns in the same time. It still counts as busy throughout.
-        let slowdown = 1 + self.spins / SPINS_PER_SLOWDOWN * 10;
+        let slowdown = self.slowdown();
         let ahead = std::mem::take(&mut self.ahead);
         self.total += ahead * (slowdown - 1);
         let busy = ahead * slowdown;
@@ -131,6 +141,31 @@ impl CpuAccount {
         self.throttled_micros += takes - busy;
         self.settled_at = now + SimDuration::from_micros(takes);
         Some(self.settled_at)
+    }
+
+    /// A long busy loop makes fewer turns in the same time. It still counts as busy throughout.
+    fn slowdown(&self) -> u64 {
+        1 + self.spins / SPINS_PER_SLOWDOWN * 10
+    }
+
+    /// Whether it has computed for a whole period by the end of the suspension that begins `now`.
+    fn is_looping(&self, now: SimTime) -> bool {
+        let busy = self.within_quota(self.settled_at.since(now).as_micros());
+        self.spins.saturating_mul(QUANTUM).max(busy) >= CFS_PERIOD
+    }
+
+    /// Lengthens the suspension that begins `now`, in which it gets only `share` millicores.
+    fn slow_down(&mut self, now: SimTime, share: u64) {
+        let planned = self.settled_at.since(now).as_micros();
+        let busy = self.within_quota(planned);
+        let needed = busy.saturating_mul(THREAD_MILLI) / share;
+        // Only the part that stands for real work has to be waited for in full.
+        let takes = needed.min(SHARED_SLICE_MAX.max(needed / self.slowdown())).max(planned);
+
+        self.total = self.total.saturating_sub(busy) + takes.saturating_mul(share) / THREAD_MILLI;
+        self.throttled_micros = self.throttled_micros.saturating_sub(planned - busy);
+        self.share = Some(share);
+        self.settled_at = now + SimDuration::from_micros(takes);
     }
 }
 
@@ -146,7 +181,27 @@ impl Kernel<'_> {
         let limit = container.and_then(allowed_milli);
         // A single thread cannot use more than one core, so a higher limit never throttles it.
         process.cpu.quota = limit.filter(|limit| *limit < 1_000).unwrap_or(0);
-        let suspended_until = process.cpu.charge(now, micros);
+        let was_running = now >= process.cpu.settled_at;
+        let mut suspended_until = process.cpu.charge(now, micros);
+
+        if was_running
+            && suspended_until.is_some()
+            && let Some(container) = container
+        {
+            // A short command waits on a saturated machine, but does not saturate one.
+            let run_queue = &mut self.shared.run_queue;
+            let is_looping = process.cpu.is_looping(now);
+            if is_looping {
+                run_queue.keep_busy(now, container, host, process.cpu.settled_at);
+            }
+            if let Some(share) = run_queue.thread_share(now, container, host) {
+                process.cpu.slow_down(now, share);
+                suspended_until = Some(process.cpu.settled_at);
+                if is_looping {
+                    run_queue.keep_busy(now, container, host, process.cpu.settled_at);
+                }
+            }
+        }
 
         if limit.is_some()
             && let Some(id) = process.container

@@ -146,6 +146,7 @@ impl Kernel<'_> {
             });
         }
 
+        self.shared.run_queue.forget(self.now, host);
         self.shared.file_locks.remove(&host);
         self.drop_sockets(host, cause, &freed_ports);
         self.close_channels_of(host, cause);

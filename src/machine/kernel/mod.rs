@@ -32,6 +32,7 @@ pub mod run;
 pub mod sandbox;
 pub mod settings;
 pub mod shared;
+pub(crate) mod shares;
 pub mod signals;
 pub mod sockets;
 pub mod spawn;

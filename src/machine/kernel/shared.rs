@@ -11,6 +11,7 @@ use super::limits::Restrictions;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use super::settings::KernelSettings;
+use super::shares::RunQueue;
 use crate::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
 use crate::fs::view::ResolvedPath;
 use crate::fs::{Directory, Disk, Volumes, host};
@@ -73,6 +74,7 @@ pub struct Shared {
     pub(crate) file_locks: VecMap<HostPid, ResolvedPath>,
     /// When the work of each request that waits for CPU is done; `None` if it never is.
     pub(crate) held_responses: VecMap<SocketId, Option<SimTime>>,
+    pub(crate) run_queue: RunQueue,
     pub(crate) conducts: Option<Arc<[crate::runtime::stand_in::Conduct]>>,
     pub(crate) network: HostNetwork,
     pub(crate) restrictions: Restrictions,
@@ -113,6 +115,7 @@ impl Shared {
             file_locks: VecMap::new(),
             conducts: None,
             held_responses: VecMap::new(),
+            run_queue: RunQueue::new(config.cpu_milli),
             network: HostNetwork::default(),
             restrictions: Restrictions::default(),
             activity: 0,

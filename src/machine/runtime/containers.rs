@@ -205,6 +205,7 @@ impl Machine {
             config.memory_limit = cgroup.memory_limit;
             config.cpu_limit_milli = cgroup.cpu_limit_milli;
             config.cpu_request_milli = cgroup.cpu_request_milli;
+            kernel.shared.run_queue.resize(now, container);
 
             // Described programs take up the new pace in their next step.
             let programs = kernel.sandbox.processes_of(id).filter(|it| it.body.service().is_some());
@@ -236,6 +237,7 @@ impl Machine {
 
         self.containers.remove(&id);
         self.cpu.remove(id);
+        self.shared.run_queue.remove(id);
         self.shared.removed_containers.retain(|removed| *removed != id);
     }
 

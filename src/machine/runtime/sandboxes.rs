@@ -17,6 +17,7 @@ use crate::image::spec::{MemorySpec, ReactionSpec, Template};
 use crate::kernel::bandwidth::Bandwidth;
 use crate::kernel::process::{ExitStatus, PidNamespace};
 use crate::kernel::settings::KernelSettings;
+use crate::kernel::shares::RunQueue;
 use crate::kernel::{Kernel, Sandbox};
 use crate::signal::Signal;
 
@@ -96,6 +97,7 @@ impl Machine {
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
+            self.shared.run_queue.remove(*container);
             state.free_disk(&mut self.shared.disk);
         }
 
@@ -188,6 +190,7 @@ impl Machine {
         self.dialled.clear();
         self.sockets.clear();
         self.shared.held_responses.clear();
+        self.shared.run_queue = RunQueue::new(self.shared.run_queue.capacity_milli());
 
         // No timer survives: neither a pull nor a sleeping process may wake up after the boot.
         self.shared.agenda = Agenda::new();

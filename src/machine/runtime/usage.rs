@@ -6,8 +6,9 @@ use super::Machine;
 use crate::cri::{ContainerId, MachineEventKind, SandboxId, Usage};
 use crate::fs::path::base_name;
 use crate::kernel::Container;
-use crate::kernel::bandwidth::allowed_milli;
+use crate::kernel::bandwidth::{allowed_milli, scaled};
 use crate::kernel::process::ExitStatus;
+use crate::kernel::shares::{Claim, grant, weight_of};
 
 impl Machine {
     /// Kills the container with the highest OOM score: its share of memory in thousandths plus
@@ -33,6 +34,32 @@ impl Machine {
     /// What a container uses; nothing when it does not run.
     #[must_use]
     pub fn container_usage(&self, id: ContainerId) -> Usage {
+        let wanted = self.wanted_usage(id);
+        Usage { cpu_milli: self.cpu_within_share(id, wanted.cpu_milli), ..wanted }
+    }
+
+    /// What a container gets of the `wanted` millicores beside the others.
+    fn cpu_within_share(&self, id: ContainerId, wanted: u64) -> u64 {
+        let Some(container) = self.container(id).filter(|_| wanted > 0) else { return 0 };
+        let capacity = self.shared.run_queue.capacity_milli();
+
+        // It gets this much however busy the others are, so they need not be asked.
+        let weights = self.containers().map(weight_of).sum();
+        if wanted <= scaled(capacity, weight_of(container), weights) {
+            return wanted;
+        }
+
+        let claims = self.containers().map(|other| Claim {
+            id: other.id,
+            amount: self.wanted_usage(other.id).cpu_milli,
+            weight: weight_of(other),
+        });
+        let mut shares = grant(claims.collect(), capacity).into_iter();
+        shares.find(|(other, _)| *other == id).map_or(0, |(_, share)| share)
+    }
+
+    /// What a container would use if the machine had enough CPU.
+    fn wanted_usage(&self, id: ContainerId) -> Usage {
         let Some(sandbox) =
             self.containers.get(&id).and_then(|sandbox| self.sandboxes.get(sandbox))
         else {
@@ -97,9 +124,9 @@ impl Machine {
     #[must_use]
     pub fn usage(&self) -> Usage {
         let all =
-            self.containers.keys().map(|id| self.container_usage(*id)).fold(Usage::default(), sum);
+            self.containers.keys().map(|id| self.wanted_usage(*id)).fold(Usage::default(), sum);
         Usage {
-            cpu_milli: all.cpu_milli.min(self.config.cpu_milli),
+            cpu_milli: all.cpu_milli.min(self.shared.run_queue.capacity_milli()),
             disk_bytes: self.shared.disk.used,
             ..all
         }

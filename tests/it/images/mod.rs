@@ -5,6 +5,7 @@ mod agnhost;
 mod arguments;
 mod catalogue;
 mod cpu_limits;
+mod cpu_shares;
 mod databases;
 mod described;
 mod gaps;

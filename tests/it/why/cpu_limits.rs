@@ -130,3 +130,20 @@ fn a_probe_that_waits_behind_requests_fails_because_of_the_limit() {
     pod/shop has spec.containers[0].resources.limits.cpu: "10m"
     "#);
 }
+
+#[slow]
+#[test]
+fn a_saturated_node_is_named_in_place_of_a_limit_that_is_not_reached() {
+    let mut run = sandbox();
+    let script = format!(
+        r#"{}; sleep 20; {CROWD}
+        node=$(k get pod shop -o 'jsonpath={{.spec.nodeName}}')
+        echo "{{apiVersion: v1, kind: Pod, metadata: {{name: hog}}, spec: {{nodeName: $node, containers: [
+            {{name: app, image: podlab/cpu-hog, resources: {{requests: {{cpu: 1}}}}}}]}}}}" | k apply -f -
+        sleep 30"#,
+        start("podlab/web", "500m}, requests: {cpu: 2m", "")
+    );
+
+    let answer = told(&mut run, &script, "pod/shop");
+    assert!(answer.contains("is out of CPU") && !answer.contains("limit"), "{answer}");
+}

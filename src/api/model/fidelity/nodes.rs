@@ -100,11 +100,10 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "Pod",
-        "CPU limits",
+        "CPU limits and shares",
         Simplified,
-        "Requests and starts wait for their quota, but the cost of a start and of a placeholder is a \
-         guess. A node that is short of CPU delays nothing, and its Pods' reported usage can exceed its \
-         capacity.",
+        "Requests, starts and commands wait for their quota, and for their share of a saturated node. \
+         The cost of a start and of a placeholder is a guess. Shares ignore QoS classes.",
     ),
     row("Pod", "ephemeral containers", Modelled, ""),
     row(

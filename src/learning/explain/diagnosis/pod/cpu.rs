@@ -1,9 +1,9 @@
-//! A container that its CPU limit holds back.
+//! A container that its CPU limit or a saturated node holds back.
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::kernel::Container as Instance;
-use podlab_machine::kernel::bandwidth::{self, START_MILLI, Throttling};
+use podlab_machine::kernel::bandwidth::{self, Bottleneck, START_MILLI, Throttling};
 use podlab_machine::runtime::stand_in;
 use podlab_model::{ObjectKey, Pod};
 use serde_json::json;
@@ -19,6 +19,8 @@ findings! {
         "container-is-throttled" => Throttled { container: String, limit: u64 },
         "container-starts-slowly" => SlowStart { container: String, limit: u64 },
         "container-makes-requests-wait" => Waits { container: String, limit: u64, wait: SimDuration },
+        "container-starts-on-saturated-node" => CrowdedStart { container: String, node: String },
+        "container-waits-for-saturated-node" => Crowded { container: String, node: String, wait: SimDuration },
         "stand-in-cpu-is-a-guess" => Guess {},
         "server-more-cpu" => MoreCpu { limit: u64 },
     }
@@ -58,12 +60,19 @@ pub(super) fn throttling_at(
     bandwidth::throttling(member.site.machine().sandbox(instance.sandbox)?, instance, at)
 }
 
-/// `None` for an instance without a limit.
+/// `None` for an instance that has no limit, and has not waited for its node.
 pub(super) fn verdict(
     member: Member<'_>,
     instance: &Instance,
     throttling: Throttling,
 ) -> Option<Verdict> {
+    let is_guess = stand_in::runs_in(instance) && throttling != Throttling::Commands;
+    let guess = is_guess.then_some(CpuFinding::Guess {});
+    // Whether a larger request or another node would help depends on the neighbours.
+    if let Some(finding) = saturation(member, instance, throttling) {
+        return Some(Verdict::unwell(finding).note_if(guess));
+    }
+
     let container = member.name();
     let limit = instance.config.cpu_limit_milli?;
     let finding = match throttling {
@@ -71,13 +80,29 @@ pub(super) fn verdict(
         Throttling::Requests(wait) => CpuFinding::Waits { container, limit, wait },
         Throttling::Commands | Throttling::Background => CpuFinding::Throttled { container, limit },
     };
-    let is_guess = stand_in::runs_in(instance) && throttling != Throttling::Commands;
 
     // With less than a start needs, the Pod that replaces this one would be slow again.
     let raised = limit.saturating_mul(4).max(START_MILLI);
     let field = member.field("/resources/limits/cpu");
     let advice = CpuFinding::MoreCpu { limit: raised };
     let remedy = Remedy::set(advice, member.cluster(), &field, json!(format!("{raised}m")));
-    let verdict = Verdict::unwell(finding).note_if(is_guess.then_some(CpuFinding::Guess {}));
-    Some(verdict.at_field(field).remedy(remedy))
+    Some(Verdict::unwell(finding).note_if(guess).at_field(field).remedy(remedy))
+}
+
+fn saturation(
+    member: Member<'_>,
+    instance: &Instance,
+    throttling: Throttling,
+) -> Option<CpuFinding> {
+    if bandwidth::bottleneck(instance) != Bottleneck::Machine {
+        return None;
+    }
+
+    let container = member.name();
+    let node = member.site.machine().config().name.to_string();
+    match throttling {
+        Throttling::Start => Some(CpuFinding::CrowdedStart { container, node }),
+        Throttling::Requests(wait) => Some(CpuFinding::Crowded { container, node, wait }),
+        Throttling::Commands | Throttling::Background => None,
+    }
 }
