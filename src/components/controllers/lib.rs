@@ -104,7 +104,7 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(volume_binder::VolumeBinder::default()),
         Box::new(volume_protection::ClaimProtection::default()),
         Box::new(volume_protection::VolumeProtection),
-        Box::new(resource_quota::ResourceQuotaController),
+        Box::new(resource_quota::ResourceQuotaController::default()),
         Box::new(root_ca::RootCaPublisher::new(Arc::clone(&options.root_ca))),
         Box::new(volume_expand::ExpandController),
         Box::new(ephemeral_volume::EphemeralVolumeController),

@@ -2,13 +2,18 @@
 //! controller lowers it when objects are deleted.
 //!
 //! Models `pkg/controller/resourcequota` and `apiserver/pkg/quota/v1`, `CalculateUsage`.
+//!
+//! **Simplified.** Admission charges a quota before the object is stored. A recount in between takes
+//! the charge back, and the quota then admits one object too many. `syncResourceQuota` does not
+//! prevent that. But simulated components react in lockstep, and would hit that moment in most
+//! bursts, so this controller lets a charge settle before it counts.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use podlab_client::quota::{Usage, applies, usage_of};
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{ResourceQuota, ResourceQuotaStatus};
 use podlab_model::metav1::WireQuantity;
@@ -21,6 +26,8 @@ use crate::rest_mapper::preferred_kind;
 
 /// `--resource-quota-sync-period`.
 const RESYNC: SimDuration = SimDuration::from_secs(300);
+/// Several times as long as a write takes with a healthy etcd.
+const SETTLING_TIME: SimDuration = SimDuration::from_millis(50);
 
 /// All namespaced kinds but Events.
 static COUNTED: LazyLock<Vec<Kind>> = LazyLock::new(|| {
@@ -34,8 +41,11 @@ const BY_CLASS: [&str; 3] = [
     ".deviceclass.resource.k8s.io/devices",
 ];
 
-#[derive(Clone, Copy, Debug, Default)]
-pub struct ResourceQuotaController;
+#[derive(Clone, Debug, Default)]
+pub struct ResourceQuotaController {
+    /// When the latest charge to each quota has settled.
+    settled_at: SortedMap<ObjectKey, SimTime>,
+}
 
 impl Controller for ResourceQuotaController {
     fn name(&self) -> &'static str {
@@ -56,6 +66,10 @@ impl Controller for ResourceQuotaController {
             let old = delta.old.as_ref().and_then(|old| old.get::<ResourceQuota>());
             if old.is_none_or(|old| hard(old) != hard(quota)) {
                 enqueue.add(delta.object().key());
+            }
+            if old.is_some_and(|old| is_charged(old, quota)) {
+                self.settled_at.retain(|_, at| *at > enqueue.now);
+                self.settled_at.insert(delta.object().key(), enqueue.now + SETTLING_TIME);
             }
         }
 
@@ -101,9 +115,14 @@ impl Controller for ResourceQuotaController {
             }
         }
 
-        if status.hard.unwrap_or_default() == hard && same(&status.used.unwrap_or_default(), &used)
-        {
-            return Plan::none();
+        // A new limit applies at once.
+        if status.hard.unwrap_or_default() == hard {
+            if same(&status.used.unwrap_or_default(), &used) {
+                return Plan::none();
+            }
+            if let Some(at) = self.settled_at.get(key).filter(|at| **at > ctx.now) {
+                return Plan::after(at.since(ctx.now));
+            }
         }
 
         let mut amounts = BTreeMap::new();
@@ -117,12 +136,22 @@ impl Controller for ResourceQuotaController {
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
-        Box::new(*self)
+        Box::new(self.clone())
     }
 }
 
 fn hard(quota: &ResourceQuota) -> Option<&BTreeMap<String, WireQuantity>> {
     quota.spec.as_ref()?.hard.as_ref()
+}
+
+/// Whether the usage of any resource has risen.
+fn is_charged(old: &ResourceQuota, new: &ResourceQuota) -> bool {
+    let used = |quota: &ResourceQuota, resource: &str| {
+        Quantity::try_from(quota.status.as_ref()?.used.as_ref()?.get(resource)?).ok()
+    };
+    hard(new).into_iter().flat_map(BTreeMap::keys).any(|resource| {
+        used(old, resource).zip(used(new, resource)).is_some_and(|(before, after)| after > before)
+    })
 }
 
 /// The usage of every known resource that the quota limits.

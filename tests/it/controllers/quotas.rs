@@ -1,8 +1,10 @@
 //! What a ResourceQuota counts, and what it refuses.
 
 use insta::assert_snapshot;
+use podlab_scenario::{Run, catalog};
 
-use crate::workstation::run;
+use crate::harness::{slow, sweep};
+use crate::workstation::{run, sh};
 
 #[test]
 fn a_quota_follows_a_pod_that_shrinks() {
@@ -103,4 +105,17 @@ sleep 20; kubectl get quota few -o jsonpath='{.status.used}{"\n"}'
     {"limits.cpu":"1","requests.cpu":"1"}
     {"limits.cpu":"500m","requests.cpu":"500m"}
     "#);
+}
+
+#[slow]
+#[test]
+fn pods_that_are_replaced_in_a_burst_do_not_exceed_a_full_quota() {
+    for seed in 1..=sweep(3, 10) {
+        let mut lab = Run::open(catalog::lab().unwrap(), seed).unwrap().cluster().clone();
+        let script = "
+            kubectl scale deployment web --replicas=9 > /dev/null; sleep 20
+            kubectl drain node-1 --ignore-daemonsets --delete-emptydir-data &> /dev/null; sleep 20
+            echo $(kubectl get pods -o name | wc -l) $(kubectl get quota shop -o jsonpath={..used.pods})";
+        assert_eq!(sh(&mut lab, script), "8 8\n", "seed {seed}");
+    }
 }

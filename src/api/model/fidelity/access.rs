@@ -57,6 +57,13 @@ pub(super) const ROWS: &[Row] = &[
         "Every namespaced kind can be counted with count/…; scopeSelector too.",
     ),
     row(
+        "ResourceQuota",
+        "recounts",
+        Simplified,
+        "A recount can miss an object that is being created, and so let the quota be exceeded. In \
+         podlab, this happens only if the write takes over 50 ms.",
+    ),
+    row(
         "MutatingWebhookConfiguration",
         "all fields",
         Simplified,
