@@ -126,6 +126,8 @@ status-misrouted = Requests to Service { $name } go to a closed port
 status-claim-full = PVC { $name } is full
 status-claim-lost = PVC { $name } has lost its volume
 status-claim-terminating = PVC { $name } is Terminating
+status-quota-exceeded = Quota { $name } is exceeded ({ $uses })
+status-quota-exceeded-why = Quotas never remove objects. The limit was set later, or a recount missed an object being created.
 status-quota-full = Quota { $name } is full ({ $uses })
 
 ## Machines

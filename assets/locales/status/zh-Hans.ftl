@@ -78,6 +78,8 @@ status-misrouted = 发往 Service { $name } 的请求遇到未开放的端口
 status-claim-full = PVC { $name } 已满
 status-claim-lost = PVC { $name } 失去了它的卷
 status-claim-terminating = PVC { $name } 处于 Terminating
+status-quota-exceeded = 配额 { $name } 已超出（{ $uses }）
+status-quota-exceeded-why = 配额不会删除对象。上限是后来才设置的，或者重新统计时漏掉了正在创建的对象。
 status-quota-full = 配额 { $name } 已满（{ $uses }）
 
 ## Machines

@@ -78,6 +78,8 @@ status-misrouted = 送往 Service { $name } 的請求遇到未開啟的連接埠
 status-claim-full = PVC { $name } 已滿
 status-claim-lost = PVC { $name } 失去了它的磁碟區
 status-claim-terminating = PVC { $name } 處於 Terminating
+status-quota-exceeded = 配額 { $name } 已超出（{ $uses }）
+status-quota-exceeded-why = 配額不會刪除物件。上限是後來才設定的，或是重新統計時漏掉了正在建立的物件。
 status-quota-full = 配額 { $name } 已滿（{ $uses }）
 
 ## Machines

@@ -23,6 +23,14 @@ pub struct Quota {
     pub meters: Vec<QuotaMeter>,
 }
 
+impl Quota {
+    /// Whether more of some resource is used than it allows.
+    #[must_use]
+    pub fn is_exceeded(&self) -> bool {
+        self.meters.iter().any(|meter| meter.used.milli > meter.hard.milli)
+    }
+}
+
 #[derive(Clone, Debug, Serialize)]
 pub struct QuotaMeter {
     /// Such as `requests.cpu`.

@@ -285,3 +285,15 @@ spec:
     user.pass(30);
     assert!(user.status().is_healthy(), "{}", user.screen());
 }
+
+#[slow]
+#[test]
+fn a_quota_that_is_exceeded_is_explained_beside_the_pods_that_it_rejects() {
+    let mut user = open(&LAB, LARGE);
+    user.run(r#"kubectl patch quota shop -p '{"spec":{"hard":{"pods":"3"}}}'"#);
+    user.run("kubectl scale deployment web --replicas=3");
+    user.pass(10);
+    user.press("esc");
+
+    user.assert_told(&["pods 4/3", "recount", "FailedCreate"]);
+}

@@ -14,6 +14,7 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_picture::Id;
 use podlab_picture::lane::Power;
 use podlab_picture::problem::{self, Extent, Problem};
+use podlab_picture::quota::Quota;
 use podlab_picture::workload::Denial;
 
 use super::masters;
@@ -284,6 +285,10 @@ fn obvious_tie(
         return Some(Tie::PeerOf(index));
     }
     if let Problem::QuotaFull { quota } = problem {
+        // A rejected Pod does not explain why the usage is above the limit.
+        if scene.quota(quota).is_some_and(Quota::is_exceeded) {
+            return None;
+        }
         let is_blocked = |other: &Problem| matches!(other, Problem::Denied { workload, denial: Denial::Quota } if workload.namespace == quota.namespace);
         return find(&is_blocked).map(Tie::PeerOf);
     }

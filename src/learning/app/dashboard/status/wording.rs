@@ -9,6 +9,7 @@ use podlab_picture::client::Client;
 use podlab_picture::lane::{Lane, NodeState, Power};
 use podlab_picture::pod::{Hindrance, PodCard};
 use podlab_picture::problem::{Extent, Problem};
+use podlab_picture::quota::Quota;
 use podlab_picture::service::Gap;
 use podlab_picture::workload::{Progress, Workload};
 
@@ -167,10 +168,12 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
             let uses = full
                 .map(|meter| format!("{} {}/{}", meter.resource, meter.used.text, meter.hard.text));
             let values = [("name", &*quota.name), ("uses", &list(scene, uses.collect()))];
+            let is_exceeded = scene.quota(quota).is_some_and(Quota::is_exceeded);
+            let id = if is_exceeded { "status-quota-exceeded" } else { "status-quota-full" };
             Words {
                 severity: Severity::Warning,
-                fact: context.sentence("status-quota-full", &values),
-                detail: None,
+                fact: context.sentence(id, &values),
+                detail: is_exceeded.then(|| context.sentence("status-quota-exceeded-why", &[])),
             }
         }
         // Only a master has no lane.
