@@ -15,13 +15,18 @@ use crate::assumptions::{self, Mistake, visitors};
 use crate::bundle::is_scenario;
 use crate::failure::{Need, built_in};
 use crate::format::{ScenarioFile, ScenarioSpec, Step};
+use crate::lesson::Lesson;
 use crate::scenario::Scenario;
+use crate::schedule::{Deed, Schedule};
 use crate::text::Text;
 use crate::timeline_rules::excess;
 use crate::{catalog, load};
 
 /// After the usual time to settle, Pods that are still starting get this much more.
 const START_TIME_MAX: SimDuration = SimDuration::from_secs(180);
+
+/// A run without a `duration` goes on for at least this long after its last entry.
+pub const AFTERMATH: SimDuration = SimDuration::from_secs(120);
 
 /// A file with one of these is meant to be a lesson, even if it has no steps yet.
 pub(crate) const LESSON_FIELDS: [&str; 5] = ["steps", "pages", "solutions", "wrong", "assessment"];
@@ -82,6 +87,26 @@ pub fn is_experiment(scenario: &Scenario) -> bool {
     let spec = &scenario.format;
     let has_entries = spec.timeline.iter().any(|entry| !entry.at.is_before_arrival);
     is_stepless(scenario) || has_entries && !has_task(spec) && excess(&spec.timeline).is_none()
+}
+
+/// Whether it is an experiment that has run for its `duration`, or else for the [`AFTERMATH`] of its
+/// last entry and repair. `elapsed` counts from the arrival.
+#[must_use]
+pub fn is_watched(lesson: &Lesson, elapsed: SimDuration) -> bool {
+    if !is_experiment(lesson.scenario()) {
+        return false;
+    }
+
+    let schedule = Schedule::of(lesson);
+    let ends = schedule.cues().iter().enumerate().map(|(index, cue)| match &cue.deed {
+        Deed::Break(failure) => schedule.time_of(index) + failure.lasts.unwrap_or_default(),
+        _ => schedule.time_of(index),
+    });
+    let end = match lesson.scenario().format.duration {
+        Some(span) => Some(schedule.paused_for() + span.0),
+        None => ends.max().map(|last| last + AFTERMATH),
+    };
+    end.is_some_and(|end| elapsed >= end)
 }
 
 /// Whether its timeline has results to show: it is an experiment, or a lesson with named failures.

@@ -154,6 +154,13 @@ const V0_9: Release = Release {
 /// 0.1 had neither attempts nor classes.
 const RELEASES: [Release; 8] = [V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9];
 
+/// The scenarios that have run to their end. Up to 0.9, that did not count as solved.
+const WATCHED: [(&str, &str); 3] = [
+    (V0_7.commit, "pod-shutdown-2.jsonl"),
+    (V0_8.commit, "pod-shutdown-1.jsonl"),
+    (V0_9.commit, "pod-shutdown-1.jsonl"),
+];
+
 impl Release {
     fn sample(self, name: &str) -> PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/released").join(self.commit).join(name)
@@ -218,7 +225,10 @@ fn attempts_are_graded_as_they_were() {
         // 0.3 took the script that a page types into the terminal for a command of the learner.
         let script = r#""source /var/lib/killercoda/intro/wait.sh","#;
         let recorded = release.read("grades.jsonl").replace(script, "");
-        for (now, then) in grades(&printed).iter().zip(grades(&recorded)) {
+        for (now, mut then) in grades(&printed).iter().zip(grades(&recorded)) {
+            if WATCHED.contains(&(release.commit, then["file"].as_str().unwrap())) {
+                (then["solved"], then["finished"]) = (true.into(), true.into());
+            }
             assert_eq!(*now, then);
         }
     }

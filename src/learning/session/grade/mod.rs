@@ -6,7 +6,7 @@ mod teachers_part;
 
 use podlab_engine::SimDuration;
 use podlab_scenario::class_exam::lacks_answers;
-use podlab_scenario::experiment::{is_only_read, is_stepless};
+use podlab_scenario::experiment::{is_only_read, is_stepless, is_watched};
 use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::{self};
 use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
@@ -185,15 +185,16 @@ impl Grade {
             shortfalls,
         ];
         let is_only_shown = is_only_read(session.scenario()) || is_stepless(session.scenario());
+        let is_watched = is_watched(lesson, session.elapsed());
         Ok(Self {
             person: class.person,
             lesson: session.scenario().name().to_owned(),
             sha256,
             seed: header.seed,
             // Without goals, only what was read or watched to its end is solved.
-            solved: (!goals.is_empty() || is_only_shown && lesson.is_finished())
+            solved: (!goals.is_empty() || is_watched || is_only_shown && lesson.is_finished())
                 && goals.iter().all(|goal| goal.result == GoalResult::Reached),
-            finished: lesson.is_finished(),
+            finished: is_watched || lesson.is_finished(),
             points: score.points.saturating_sub(teachers.points),
             points_max: score.points_max,
             seconds: session.elapsed().as_secs(),
