@@ -18,7 +18,7 @@ pub(crate) const CALM: SimDuration = SimDuration::from_secs(10);
 /// default settings takes 30 s to fail.
 const CALM_AFTER_CRASH: SimDuration = SimDuration::from_secs(45);
 /// A run goes on for this long after the last act, and nothing is called lasting any sooner.
-pub(crate) const PATIENCE: SimDuration = SimDuration::from_secs(120);
+pub(crate) const PATIENCE: SimDuration = podlab_scenario::experiment::AFTERMATH;
 const SILENCE: SimDuration = SimDuration::from_secs(45);
 /// What *why* calls on its way gets this long after the last news. Source: the default of a
 /// Deployment's `progressDeadlineSeconds`.
