@@ -1,7 +1,7 @@
 //! Finds and reads the file of an attempt.
 
 use std::fs::{self, File};
-use std::io::Read;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail, ensure};
@@ -23,15 +23,20 @@ pub fn read(path: &Path) -> Result<String> {
     Ok(complete_lines(&text).to_owned())
 }
 
-/// Only a file that begins like an attempt may be longer than other files.
-fn read_bytes(path: &Path) -> Result<Vec<u8>> {
+/// Whether a file begins with the header of an attempt, whatever it is called.
+pub(super) fn has_header(path: &Path) -> io::Result<bool> {
     let mut start = Vec::new();
     if path.is_file() {
         File::open(path)?.take(256).read_to_end(&mut start)?;
     }
-    // In UTF-16 every other byte is zero.
-    start.retain(|byte| *byte != 0);
-    if !String::from_utf8_lossy(&start).contains(FORMAT) {
+    // This leaves out a byte order mark, and the zero that is every other byte in UTF-16.
+    start.retain(u8::is_ascii_graphic);
+    Ok(start.starts_with(b"{") && String::from_utf8_lossy(&start).contains(FORMAT))
+}
+
+/// Only a file that begins like an attempt may be longer than other files.
+fn read_bytes(path: &Path) -> Result<Vec<u8>> {
+    if !has_header(path)? {
         return Ok(files::read_file(path)?);
     }
 

@@ -14,19 +14,22 @@ use podlab_scenario::walk::{self, Entry, Tree};
 use super::disk_folder::leads_back;
 use super::failure::Failure;
 
-/// The files with these extensions at any depth in a folder, in the order of their names. Broken
-/// links are included, so that reading them reports the problem, except for editors' locks.
+/// The files with these extensions, as in [`all_files`].
 pub(super) fn files(folder: &Path, extensions: &[&str]) -> Result<Vec<PathBuf>, Failure> {
-    let search = Search { top: folder };
-    let mut files =
-        walk::files(&search, folder.to_owned()).map_err(|error| match error.problem {
-            FolderProblem::TooManyEntries => Failure::input(error),
-            _ => Failure::Io(io::Error::other(error)),
-        })?;
+    let mut files = all_files(folder)?;
     files.retain(|path| {
         path.extension().is_some_and(|found| extensions.iter().any(|wanted| found == *wanted))
     });
     Ok(files)
+}
+
+/// The files at any depth in a folder, in the order of their names. Broken links are included, so
+/// that reading them reports the problem, except for editors' locks.
+pub(super) fn all_files(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
+    walk::files(&Search { top: folder }, folder.to_owned()).map_err(|error| match error.problem {
+        FolderProblem::TooManyEntries => Failure::input(error),
+        _ => Failure::Io(io::Error::other(error)),
+    })
 }
 
 struct Search<'p> {

@@ -8,14 +8,23 @@ use std::time::Duration;
 
 use unicode_width::UnicodeWidthStr;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_printers::tabwriter::Spacing;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::grade::{GoalGrade, Grade, recorded_result, to_csv};
 
 use super::failure::Failure;
-use super::grade_process::Job;
-use super::{NOT_MET, attempt_file, environment, sources, value_parsers};
+use super::grade_process::{Job, Replayed};
+use super::provenance::Provenance;
+use super::{NOT_MET, attempt_file, disk_search, environment, sources, value_parsers};
+
+const EXTENSION: &str = "jsonl";
+
+const ALTERED: &str = "its cluster, manifests, timeline or goals match no release of this built-in \
+    lesson. If the lesson is your own, grade it with `--lessons FILE`";
+const VERSIONS_DIFFER: &str = "these attempts contain different versions of the lesson. Grade them \
+    against yours with `--lessons FILE`";
+const UNVERIFIABLE: &str = "an earlier podlab generated this scenario, so it cannot be verified";
 
 #[derive(Debug, clap::Args)]
 pub struct GradeArgs {
@@ -57,7 +66,7 @@ pub fn grade(
 
     let mut files = Vec::new();
     for given in args.paths.iter().chain(&own) {
-        for path in sources::files_ending_in(std::slice::from_ref(given), &["jsonl"])? {
+        for path in attempts_in(given)? {
             let name = if given.is_dir() && args.paths.len() <= 1 {
                 path.strip_prefix(given).unwrap_or(&path)
             } else {
@@ -76,7 +85,7 @@ pub fn grade(
     let grader =
         Grader { lessons, language, timeout: Duration::from_micros(args.timeout.as_micros()) };
 
-    let grades = in_parallel(&files, |file| file.grade(&grader));
+    let grades = trusted(in_parallel(&files, |file| file.replay(&grader)));
 
     let text = match args.output {
         Format::Text => table(&grades),
@@ -86,6 +95,62 @@ pub fn grade(
     };
     out.write_all(text.as_bytes())?;
     Ok(if grades.iter().any(|grade| grade.error.is_some()) { NOT_MET } else { 0 })
+}
+
+/// A file, or the attempts in a folder. A `.jsonl` file counts even without a header, so that a
+/// damaged attempt gets a row.
+fn attempts_in(given: &Path) -> Result<Vec<PathBuf>, Failure> {
+    if !given.is_dir() {
+        return sources::files_ending_in(&[given.to_owned()], &[EXTENSION]);
+    }
+
+    let mut files = disk_search::all_files(given)?;
+    // A file that cannot be read may be an attempt, and its row tells the reason.
+    files.retain(|path| {
+        path.extension().is_some_and(|it| it == EXTENSION)
+            || !matches!(attempt_file::has_header(path), Ok(false))
+    });
+    if files.is_empty() {
+        return Err(Failure::input(format!("{}: it contains no attempt", given.display())));
+    }
+    Ok(files)
+}
+
+/// Takes the points from the attempts whose copy of the lesson cannot be trusted.
+fn trusted(batch: Vec<Replayed>) -> Vec<Grade> {
+    let disputed = disputed_lessons(&batch);
+    let judge = |Replayed { mut grade, provenance }| match provenance {
+        Some(Provenance::Altered) => without_points(grade, ALTERED),
+        Some(Provenance::Custom { .. }) if disputed.contains(&grade.lesson) => {
+            without_points(grade, VERSIONS_DIFFER)
+        }
+        Some(Provenance::Unverifiable) => {
+            grade.notes.push(UNVERIFIABLE.to_owned());
+            grade
+        }
+        Some(Provenance::Released | Provenance::Custom { .. }) | None => grade,
+    };
+    batch.into_iter().map(judge).collect()
+}
+
+/// The custom lessons that have points, and that the batch has in more than one version.
+fn disputed_lessons(batch: &[Replayed]) -> SortedSet<String> {
+    let mut versions: SortedMap<&str, SortedSet<&str>> = SortedMap::new();
+    let mut with_goals = SortedSet::new();
+    for Replayed { grade, provenance } in batch {
+        if let Some(Provenance::Custom { fingerprint, has_goals }) = provenance {
+            versions.entry(&grade.lesson).or_default().insert(fingerprint);
+            with_goals.extend(has_goals.then(|| grade.lesson.clone()));
+        }
+    }
+
+    with_goals.retain(|lesson| versions.get(lesson.as_str()).is_some_and(|all| all.len() > 1));
+    with_goals
+}
+
+fn without_points(grade: Grade, reason: &str) -> Grade {
+    let Grade { person, file, lesson, sha256, seed, .. } = grade;
+    Grade { person, file, lesson, sha256, seed, error: Some(reason.to_owned()), ..Grade::default() }
 }
 
 /// Of the details, only what the attempt has recorded is printed. The others serve the page.
@@ -109,21 +174,22 @@ struct HandedIn {
 impl HandedIn {
     /// A file that cannot be graded gets a grade with the error, so that the others are still
     /// listed.
-    fn grade(&self, grader: &Grader) -> Grade {
-        let graded = match attempt_file::read(&self.path) {
-            Ok(text) => grader.grade(&self.name, &text),
+    fn replay(&self, grader: &Grader) -> Replayed {
+        let replayed = match attempt_file::read(&self.path) {
+            Ok(text) => {
+                Job { checks_copy: true, ..grader.job(&self.name, &text) }.run(grader.timeout)
+            }
             Err(error) => Err(format!("{error:#}")),
         };
-        let mut grade = graded.unwrap_or_else(|error| Grade {
-            file: self.name.clone(),
-            error: Some(error),
-            ..Grade::default()
+        let mut replayed = replayed.unwrap_or_else(|error| Replayed {
+            grade: Grade { file: self.name.clone(), error: Some(error), ..Grade::default() },
+            provenance: None,
         });
 
-        if grade.person.is_empty() {
-            grade.person.clone_from(&self.person);
+        if replayed.grade.person.is_empty() {
+            replayed.grade.person.clone_from(&self.person);
         }
-        grade
+        replayed
     }
 }
 
@@ -131,7 +197,11 @@ impl HandedIn {
 fn person_of(given: &Path, path: &Path) -> String {
     let subfolder =
         path.strip_prefix(given).ok().and_then(Path::parent).and_then(|below| below.iter().next());
-    subfolder.or(path.file_stem()).unwrap_or_default().display().to_string()
+    // A mail program or a browser may have added an extension.
+    let stem = path.file_stem().map(Path::new);
+    let inner = stem.filter(|stem| stem.extension().is_some_and(|it| it == EXTENSION));
+    let name = inner.unwrap_or(path).file_stem();
+    subfolder.or(name).unwrap_or_default().display().to_string()
 }
 
 pub(super) struct Grader {
@@ -141,19 +211,24 @@ pub(super) struct Grader {
 }
 
 impl Grader {
+    /// For the attempts of a class, into which the server has put the lesson itself.
     pub(super) fn grade(&self, file: &str, text: &str) -> Result<Grade, String> {
+        Ok(self.job(file, text).run(self.timeout)?.grade)
+    }
+
+    fn job(&self, file: &str, text: &str) -> Job {
         let lessons = self
             .lessons
             .iter()
             .map(|lesson| (lesson.name().to_owned(), lesson.text.to_string()))
             .collect();
-        Job { file: file.to_owned(), text: text.to_owned(), lessons, language: self.language }
-            .run(self.timeout)
+        let (file, text) = (file.to_owned(), text.to_owned());
+        Job { file, text, lessons, language: self.language, checks_copy: false }
     }
 }
 
 /// Works on as many items at once as there are cores. The results keep the order of the items.
-fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Grade + Sync) -> Vec<Grade> {
+fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Replayed + Sync) -> Vec<Replayed> {
     let next = AtomicUsize::new(0);
     let grades = vec![std::sync::OnceLock::new(); items.len()];
     std::thread::scope(|scope| {

@@ -6,6 +6,7 @@ use std::process::{Command, ExitStatus, Output, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use podlab_scenario::class_exam::lacks_answers;
@@ -15,6 +16,7 @@ use podlab_session::grade::Grade;
 
 use super::failure::Failure;
 use super::process_limits::{TIMED_OUT, limit_memory, limit_time};
+use super::provenance::Provenance;
 
 /// For reading the scenario in an attempt's first line.
 const HEADING_TIME_MAX: Duration = Duration::from_secs(10);
@@ -26,30 +28,37 @@ pub(super) struct Job {
     /// The teacher's own lessons: names and texts.
     pub lessons: Vec<(String, String)>,
     pub language: Language,
+    /// Whether to find out where the attempt's copy of the lesson comes from.
+    pub checks_copy: bool,
+}
+
+/// The grade that an attempt gets if its copy of the lesson is trusted, and whether it can be.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Replayed {
+    pub grade: Grade,
+    /// `None` if the copy was not checked, or is not used.
+    pub provenance: Option<Provenance>,
 }
 
 impl Job {
     /// An error means that not even the attempt's first line can be used.
-    pub(super) fn run(&self, timeout: Duration) -> Result<Grade, String> {
+    pub(super) fn run(&self, timeout: Duration) -> Result<Replayed, String> {
         let output = self
             .run_process(timeout)
             .map_err(|error| format!("the replay could not be started: {error}"))?;
 
         let stdout = String::from_utf8_lossy(&output.stdout);
-        let mut answers = stdout.lines().map(serde_json::from_str::<Result<Grade, String>>);
-        let mut next = || match answers.next() {
-            Some(Ok(answer)) => answer,
-            // The process ended before it had written this line.
-            Some(Err(_)) | None => Err(why_it_ended(output.status, timeout)),
-        };
+        let mut lines = stdout.lines();
+        let ended = || why_it_ended(output.status, timeout);
 
-        let heading = next()?;
-        Ok(match next() {
+        let Replayed { grade: heading, provenance } = answer(lines.next(), ended)?;
+        let grade = match answer::<Grade>(lines.next(), ended) {
             Ok(grade) => {
                 Grade { file: heading.file, notes: [grade.notes, heading.notes].concat(), ..grade }
             }
             Err(error) => Grade { error: Some(error), ..heading },
-        })
+        };
+        Ok(Replayed { grade, provenance })
     }
 
     fn run_process(&self, timeout: Duration) -> io::Result<Output> {
@@ -77,7 +86,7 @@ impl Job {
 
     /// What the first line tells. An attempt brings its scenario, so the grade says if that is not
     /// the known one.
-    fn heading(&self) -> Result<Grade, String> {
+    fn heading(&self) -> Result<Replayed, String> {
         let first_line = self
             .text
             .trim_start_matches('\u{feff}')
@@ -88,7 +97,10 @@ impl Job {
         let Attempt { header, scenario, .. } = Attempt::parse(&self.file, first_line)?;
 
         let differs = |known: &str| scenario_hash(known) != scenario_hash(&scenario.text);
-        let note = match self.own_lesson(&scenario)? {
+        let given = self.own_lesson(&scenario)?;
+        let provenance = (self.checks_copy && given.is_none() && !lacks_answers(&scenario))
+            .then(|| Provenance::of(&scenario, &header.podlab));
+        let note = match given {
             Some(given) => {
                 differs(&given).then_some("played with another text of the lesson; graded by yours")
             }
@@ -102,13 +114,14 @@ impl Job {
             },
         };
 
-        Ok(Grade {
+        let grade = Grade {
             file: self.file.clone(),
             person: header.class.unwrap_or_default().person,
             lesson: scenario.name().to_owned(),
             notes: note.into_iter().map(str::to_owned).collect(),
             ..Grade::default()
-        })
+        };
+        Ok(Replayed { grade, provenance })
     }
 
     fn grade(&self) -> Result<Grade, String> {
@@ -118,6 +131,14 @@ impl Job {
         }
         Grade::of(attempt, self.language).map_err(|error| error.to_string())
     }
+}
+
+/// Reads a line of the process. Without a whole one, the process has ended before it had written it.
+fn answer<T: DeserializeOwned>(
+    line: Option<&str>,
+    why_it_ended: impl Fn() -> String,
+) -> Result<T, String> {
+    line.and_then(|line| serde_json::from_str(line).ok()).unwrap_or_else(|| Err(why_it_ended()))
 }
 
 /// A seat of a class may have had another paper of an exam, or more time.

@@ -166,12 +166,16 @@ pub fn lab_machines(images: &Value) -> Value {
 
 pub const HARDEN: &str = "harden";
 /// The lesson with the shop of the lab put in, so that its text is whole, as attempts store it.
-static HARDEN_TEXT: LazyLock<String> = LazyLock::new(|| {
-    let place = |field| LAB_TEXT.find(field).expect("a test loads it");
-    let shop = &LAB_TEXT[place("\n  cluster:")..place("\n  steps:")];
-    include_str!("../../../assets/harden.yaml")
-        .replace("\n  # The shop of lab.yaml is put here.", &naive(shop))
-});
+static HARDEN_TEXT: LazyLock<String> =
+    LazyLock::new(|| harden_text(include_str!("../../../assets/harden.yaml"), LAB_TEXT));
+
+/// Puts the shop of a release's `lab.yaml` into its `harden.yaml`.
+#[must_use]
+pub fn harden_text(harden: &str, lab: &str) -> String {
+    let place = |field| lab.find(field).expect("a test loads it");
+    let shop = &lab[place("\n  cluster:")..place("\n  steps:")];
+    harden.replace("\n  # The shop of lab.yaml is put here.", &naive(shop))
+}
 
 /// The lab's shop without what protects it, which is the learner's to add.
 fn naive(shop: &str) -> String {

@@ -141,6 +141,13 @@ pub fn with_extra_time(text: &str, extra: SimDuration) -> Option<String> {
     Some(yaml::write(&file))
 }
 
+/// How much of the time limit in an exam's document is extra time.
+#[must_use]
+pub fn extra_time_of(document: &Value) -> SimDuration {
+    let label = document["metadata"]["labels"][EXTRA_TIME_LABEL].as_str();
+    label.and_then(SimDuration::parse).unwrap_or(SimDuration::ZERO)
+}
+
 /// The text of `known` as the paper that was `played`, and with its extra time. `None` if that was
 /// no paper and had none, or if `known` has no such paper.
 #[must_use]

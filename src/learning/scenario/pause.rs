@@ -34,6 +34,18 @@ pub fn move_to_labels(document: &mut Value) {
     }
 }
 
+/// The reverse of [`move_to_labels`]. The labels stay.
+pub fn move_to_fields(document: &mut Value) {
+    let labels = document["metadata"]["labels"].clone();
+    let entries = document.pointer_mut("/spec/timeline").and_then(Value::as_array_mut);
+    for (index, entry) in entries.into_iter().flatten().enumerate() {
+        let number = labels[label(index)].as_str().and_then(|it| it.parse::<u64>().ok());
+        if let Some((fields, number)) = entry.as_object_mut().zip(number) {
+            fields.entry(FIELD).or_insert(json!(number));
+        }
+    }
+}
+
 /// Whether the shown step releases an entry of the timeline, or has released it.
 #[must_use]
 pub fn is_event_shown(lesson: &Lesson) -> bool {

@@ -3,6 +3,7 @@
 mod grade;
 mod kept;
 mod key_runs;
+mod provenance;
 mod recorded;
 
 use podlab::cluster::{Fault, Input};

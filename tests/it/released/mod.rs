@@ -3,6 +3,7 @@
 
 mod adapters;
 mod experiments;
+mod fingerprints;
 mod lessons;
 mod machine;
 mod paths;

@@ -28,6 +28,7 @@ use podlab_model::yaml;
 use self::card::CardDraw;
 pub use self::full::{competency_title, drill_name, full_exam_name};
 pub(crate) use self::task::fill;
+pub use self::task::variants_of;
 use self::task::{PoolTask, VARIANTS, last_task};
 use super::learning_path::{self, LearningPath, Section};
 use super::load::{decode_asset, read};
@@ -97,6 +98,12 @@ pub fn find(name: &str) -> Option<Arc<Scenario>> {
         return Some(night::night(seed));
     }
     exam_file(name, 0).map(|file| load_drawn(&file))
+}
+
+/// Whether the name is that of an exam or a drill, which are drawn from the same pools.
+#[must_use]
+pub fn is_exam_name(name: &str) -> bool {
+    exam_file(name, 0).is_some()
 }
 
 fn kind_and_seed(name: &str) -> (&str, u64) {

@@ -50,15 +50,9 @@ pub(super) struct PoolTask {
 }
 
 impl PoolTask {
-    /// Puts the values of one variant in place of each `${key}`.
     pub(super) fn variant(written: &Value, index: usize) -> Self {
-        let mut task = written.clone();
-        let vary = task.as_object_mut().and_then(|fields| fields.remove("vary"));
-        for (key, values) in vary.iter().filter_map(Value::as_object).flatten() {
-            fill(&mut task, &format!("${{{key}}}"), &values[index]);
-        }
-
-        podlab_model::from_value(task).expect("a test reads every variant of every task")
+        podlab_model::from_value(filled(written, index))
+            .expect("a test reads every variant of every task")
     }
 
     pub(super) fn with_release(self, release: Release) -> Self {
@@ -140,6 +134,21 @@ impl PoolTask {
             extend(&mut spec["timeline"], [entry]);
         }
     }
+}
+
+/// Every variant of a task as it is written in a pool.
+pub fn variants_of(written: &Value) -> impl Iterator<Item = Value> {
+    (0..VARIANTS).map(|index| filled(written, index))
+}
+
+/// Puts the values of one variant in place of each `${key}`.
+fn filled(written: &Value, index: usize) -> Value {
+    let mut task = written.clone();
+    let vary = task.as_object_mut().and_then(|fields| fields.remove("vary"));
+    for (key, values) in vary.iter().filter_map(Value::as_object).flatten() {
+        fill(&mut task, &format!("${{{key}}}"), &values[index]);
+    }
+    task
 }
 
 /// A string that is nothing but the placeholder becomes the value, which may be a number.
