@@ -14,6 +14,7 @@ use podlab_machine::image::Reference;
 use podlab_model::core::{Container, Event};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::own_files::Files;
+use podlab_scenario::secrets::SecretValues;
 use podlab_scenario::{Run, Scenario};
 
 use super::failure::Failure;
@@ -125,6 +126,14 @@ impl<'w> AppliedFolder<'w> {
             one.slips = diagnosis::slips(run.cluster(), start..=run.now());
             // The command before may have failed in the very instant in which this one began.
             one.slips.retain(|slip| one.source.command().contains(&slip.file));
+        }
+
+        let files = way.files();
+        let secrets =
+            SecretValues::in_files(files.iter().map(|(path, bytes)| (&**path, &***bytes)));
+        for one in &mut applied {
+            one.first_output = secrets.hide(&one.first_output);
+            one.error = one.error.as_deref().map(|error| secrets.hide(error));
         }
 
         let mut folder = Self { way, run, prepared, applied, commands, own, began_at };

@@ -16,7 +16,8 @@ use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
 use podlab_scenario::links::{self, BrokenLink, Links};
 
 use super::failure::Failure;
-use super::files::{broken_link, read_file};
+use super::files::{broken_link, folder_of, read_file};
+use super::git_rules;
 
 /// # Errors
 /// When there is no folder at that path.
@@ -172,6 +173,16 @@ impl FileStore for Disk {
             return Err(FolderProblem::Unreadable("it is not a regular file".to_owned()));
         }
         read_file(&real).map_err(problem)
+    }
+
+    /// A link counts if it or its target is ignored. Rules that cannot be read may ignore any file.
+    fn is_git_ignored(&self, path: &str) -> bool {
+        let given = self.root.join(path);
+        let name = given.file_name().unwrap_or_default();
+        let in_real_folder = folder_of(&given).canonicalize().map(|folder| folder.join(name));
+
+        let mut files = [in_real_folder, given.canonicalize()].into_iter().flatten();
+        files.any(|file| git_rules::is_ignored(&file).unwrap_or(true))
     }
 }
 

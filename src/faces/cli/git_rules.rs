@@ -44,6 +44,14 @@ pub(super) fn inherited(folder: &Path, visits: &Visits) -> Result<Rules> {
     Ok(rules)
 }
 
+/// Whether git ignores a file, or a folder above it. Its folder has no links.
+pub(super) fn is_ignored(file: &Path) -> Result<bool> {
+    let (folder, visits) = (folder_of(file), &Visits::default());
+    let mut rules = inherited(folder, visits)?;
+    rules.add(&content(&folder.join(gitignore::FILE), visits)?);
+    Ok(rules.ignore_file_or_its_folders(&file.file_name().unwrap_or_default().to_string_lossy()))
+}
+
 /// In a submodule or a linked worktree, `.git` is a file that points to the repository.
 fn repository(top: &Path, visits: &Visits) -> Result<PathBuf> {
     let own = match text(&top.join(".git"), visits)?.strip_prefix("gitdir:") {

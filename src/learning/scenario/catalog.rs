@@ -92,6 +92,17 @@ pub fn text_of(name: &str) -> Option<&'static str> {
     Some(text)
 }
 
+/// Like [`text_of`], and also for the lab and the sandboxes.
+#[must_use]
+pub fn built_in_text(name: &str) -> Option<&'static str> {
+    match name {
+        "sandbox" => Some(SANDBOX_TEXT),
+        EMPTY_SANDBOX => Some(EMPTY_SANDBOX_TEXT),
+        LAB => Some(LAB_TEXT),
+        _ => text_of(name),
+    }
+}
+
 fn experiment_file(name: &str) -> Option<(&'static str, &'static str)> {
     let wanted = format!("scenarios/experiments/{name}.yaml");
     EXPERIMENT_FILES.iter().copied().find(|(file, _)| *file == wanted)

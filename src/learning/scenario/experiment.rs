@@ -34,7 +34,7 @@ pub(crate) const LESSON_FIELDS: [&str; 5] = ["steps", "pages", "solutions", "wro
 /// Begins the text of an experiment that contains the files which its author named.
 pub const COPIED_HEADING: &str = "\
 # The files that the experiment names have been copied into this one.
-# In a saved copy, the values of their Secrets are replaced with placeholders.
+# A saved copy names those files instead, or has placeholders for values that may be private.
 ";
 
 /// In the app an experiment is a sandbox, and this is its one step.

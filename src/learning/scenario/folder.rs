@@ -10,6 +10,7 @@ use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_model::text::{self, NotText};
 
 use crate::links::Links;
+use crate::own_files::gitignore::{self, Rules};
 
 /// Where the files of a [`Folder`] are kept. Its paths have no empty part, no `.` and no `..`.
 pub trait FileStore: Send + Sync {
@@ -20,6 +21,23 @@ pub trait FileStore: Send + Sync {
     fn entries(&self, path: &str) -> Result<Vec<FolderEntry>, FolderProblem>;
 
     fn read(&self, path: &str) -> Result<Vec<u8>, FolderProblem>;
+
+    /// Whether git ignores a file. By default, only the store's own `.gitignore` files count.
+    fn is_git_ignored(&self, path: &str) -> bool {
+        let (mut rules, mut folder) = (Rules::default(), String::new());
+        let mut names = path.split('/').peekable();
+        while let Some(name) = names.next() {
+            if let Ok(content) = self.read(&join(&folder, gitignore::FILE)) {
+                rules.add(&content);
+            }
+            if names.peek().is_none() {
+                return rules.ignore_file_or_its_folders(name);
+            }
+            rules = rules.inside(name);
+            folder = join(&folder, name);
+        }
+        false
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +90,7 @@ impl fmt::Display for FolderError {
 /// Cheap to clone.
 #[derive(Clone)]
 pub struct Folder {
-    store: Arc<dyn FileStore>,
+    pub(crate) store: Arc<dyn FileStore>,
     /// Where this folder is in the store.
     pub(crate) root: String,
     name: String,

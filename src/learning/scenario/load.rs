@@ -23,6 +23,8 @@ use super::load_failure::{Complaint, Flaw, LoadFailure};
 use super::origins::{Origins, SourceText, set_ups};
 use super::paper::Vary;
 use super::scenario::Scenario;
+use super::secrets::SecretValues;
+use super::sources::Sources;
 use super::{
     board, borrowed_image, bundle, empty_values, experiment, exported_manifest, limits, notes,
     pages, size, spec, timeline_rules, variant,
@@ -116,7 +118,10 @@ pub(super) fn from_document(
     mut document: Value,
 ) -> Result<Scenario, LoadFailure> {
     let authored = Arc::clone(&lesson.text);
-    let mut scenario = bundled(folder, lesson, &mut document)?;
+    let mut scenario = match folder {
+        Some(folder) => bundled_with_sources(folder, &lesson, &mut document)?,
+        None => bundled(None, lesson, &mut document)?,
+    };
     scenario.unbundled = folder
         .map(|folder| Unbundled { folder: folder.name().into(), text: Arc::clone(&authored) });
     scenario.authored = Some(authored);
@@ -126,6 +131,25 @@ pub(super) fn from_document(
     if let Some(flaw) = limits::too_long_a_past(&scenario.format) {
         return Err(flaw.located(&scenario.origins));
     }
+    Ok(scenario)
+}
+
+/// Like [`bundled`], and notes the git-ignored files that went into the scenario.
+fn bundled_with_sources(
+    folder: &Folder,
+    lesson: &SourceText,
+    document: &mut Value,
+) -> Result<Scenario, LoadFailure> {
+    let written = document.clone();
+    let sources = Sources::in_folder(folder);
+    let mut scenario = bundled(Some(&sources.folder()), lesson.clone(), document)
+        .map_err(|failure| failure.without(&sources.secret_values()))?;
+
+    let text_in = |folder: &Folder| {
+        let other = bundled(Some(folder), lesson.clone(), &mut written.clone()).ok()?;
+        Some(other.text.to_string())
+    };
+    scenario.ignored_files = Some(sources.ignored(&scenario.text, &[], &text_in));
     Ok(scenario)
 }
 
@@ -184,7 +208,10 @@ fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadFailure>
     let mut reader = yaml::Reader::default();
     let documents = reader.read(file, text).map_err(|error| syntax_error(&error, text))?;
     refuse_odd_spaces(file, text, &documents)?;
-    first_loss(&reader).map_or(Ok(documents), Err)
+    match first_loss(&reader) {
+        Some(loss) => Err(loss.without(&SecretValues::in_text(text))),
+        None => Ok(documents),
+    }
 }
 
 /// In podlab's own formats, what kubectl would drop in silence is an error, such as the tag
@@ -211,6 +238,7 @@ pub(crate) fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadFailure {
     let odd_space = (0..2)
         .find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
     LoadFailure::at(&error.file, error.place, "", message, odd_space.or(hint))
+        .without(&SecretValues::in_text(text))
 }
 
 /// Kubernetes objects may stand beside a scenario in its file. The bundler adds them to `manifests`.

@@ -5,6 +5,7 @@ use podlab_model::yaml::Place;
 
 use crate::lint::finding::path_of;
 use crate::origins::{Location, Origins};
+use crate::secrets::SecretValues;
 
 #[derive(Clone, Debug)]
 pub(crate) struct LoadFailure {
@@ -58,6 +59,11 @@ impl LoadFailure {
         let Place { line, column, .. } = place;
         let (file, path) = (file.to_owned(), path.to_owned());
         Self { file, line, column, path, message, hint, complaint: Box::new(Complaint::Other) }
+    }
+
+    pub(crate) fn without(self, secrets: &SecretValues) -> Self {
+        let hint = self.hint.map(|hint| secrets.hide(&hint));
+        Self { message: secrets.hide(&self.message), hint, ..self }
     }
 }
 

@@ -22,6 +22,7 @@ use super::load::LoadError;
 use super::origins::{Location, Origins, SourceText, Written};
 use super::pages::{self, Pages};
 use super::scoring::Scoring;
+use super::secrets::SecretValues;
 use super::size::Size;
 use super::snapshot::Refusal;
 use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
@@ -48,6 +49,9 @@ pub struct Scenario {
     pub(super) authored: Option<Arc<str>>,
     /// `None` unless it was loaded together with a folder.
     pub(super) unbundled: Option<Unbundled>,
+    /// The git-ignored files that the text has content from, by their paths in its folder. `None` if
+    /// it comes from an attempt that does not record them.
+    pub ignored_files: Option<Vec<String>>,
     /// `None` if no step has notes.
     pub(super) text_with_notes: Option<Arc<str>>,
     /// The fields that podlab 0.3 had. A program may edit them before it opens a run, for example to
@@ -95,6 +99,7 @@ impl Scenario {
             draw: None,
             authored: None,
             unbundled: None,
+            ignored_files: Some(Vec::new()),
             source: source.file,
             text: source.text,
             text_with_notes: None,
@@ -309,6 +314,18 @@ impl Scenario {
         self.label("order").and_then(|order| order.parse().ok()).unwrap_or(u64::MAX)
     }
 
+    /// The names of the Secrets among its manifests, unless it is one of podlab's own scenarios.
+    #[must_use]
+    pub fn custom_secrets(&self) -> Vec<&str> {
+        if catalog::built_in_text(self.name()).is_some() {
+            return Vec::new();
+        }
+        let applied = self.spec().timeline.iter().flat_map(|entry| &entry.apply);
+        let objects = self.spec().manifests.iter().chain(applied);
+        let secrets = objects.filter(|object| object["kind"] == "Secret");
+        secrets.filter_map(|secret| secret["metadata"]["name"].as_str()).collect()
+    }
+
     /// The files in the learner's directory.
     #[must_use]
     pub fn files(&self) -> &BTreeMap<String, String> {
@@ -439,10 +456,9 @@ impl Scenario {
             let command = if is_nameless { "create -f -" } else { "apply -f -" };
             if let Err(refusal) = setup_command::numbered(cluster, number, command, text) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
-                return Some(format!(
-                    "{place}: {}",
-                    refusal.replace("error when creating \"STDIN\": ", "")
-                ));
+                let refusal = refusal.replace("error when creating \"STDIN\": ", "");
+                let secrets = SecretValues::in_text(&yaml::write(object));
+                return Some(format!("{place}: {}", secrets.hide(&refusal)));
             }
         }
 

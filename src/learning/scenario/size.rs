@@ -98,8 +98,10 @@ impl SmallSize {
         spec.as_object_mut().expect("it was decoded before").remove("small");
         self.apply(spec);
 
-        read_derived(&full.source, &yaml::write(&document))
-            .map_err(|error| in_small_size(full, error))
+        let mut small = read_derived(&full.source, &yaml::write(&document))
+            .map_err(|error| in_small_size(full, error))?;
+        small.ignored_files.clone_from(&full.ignored_files);
+        Ok(small)
     }
 }
 

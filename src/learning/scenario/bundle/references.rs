@@ -58,6 +58,13 @@ pub fn has_folder(scenario: &Scenario) -> bool {
     scenario.unbundled.is_some()
 }
 
+/// Returns the scenario as its author wrote it, without the files that it names. An attempt or a
+/// class stores only the bundled text, so the result is `None` for their scenarios.
+#[must_use]
+pub fn own_text(scenario: &Scenario) -> Option<&str> {
+    scenario.unbundled.as_ref().map(|unbundled| &*unbundled.text).or(scenario.authored.as_deref())
+}
+
 /// Records that a sandbox's commands apply the files that the `experiment` names in `folder`.
 #[must_use]
 pub fn with_files_of(scenario: &Scenario, experiment: &Value, folder: &str) -> Scenario {

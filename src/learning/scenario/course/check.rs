@@ -26,7 +26,7 @@ const CARD_FORMS: &str = "a card has `say`, and either a `question` with `becaus
 /// What is wrong with the course in a folder, beyond what each of its lessons shows alone.
 #[must_use]
 pub fn lint(folder: &Folder) -> Vec<Finding> {
-    let CourseFolder { course, lessons, unlisted } = match CourseFolder::load(folder) {
+    let CourseFolder { course, lessons, unlisted, .. } = match CourseFolder::load(folder) {
         Ok(loaded) => loaded,
         Err(LoadError { file, line, column, path, message, hint }) => {
             return vec![Finding {

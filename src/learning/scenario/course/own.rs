@@ -17,6 +17,7 @@ use crate::glossary::{self, Glossary};
 use crate::load::{LoadError, load_in};
 use crate::load_failure::LoadFailure;
 use crate::scenario::Scenario;
+use crate::sources::Sources;
 
 #[derive(Debug)]
 pub(super) struct Contents {
@@ -33,6 +34,8 @@ pub struct CourseFolder {
     pub lessons: Vec<Arc<Scenario>>,
     /// The lessons of the folder that no chapter has.
     pub unlisted: Vec<Arc<Scenario>>,
+    /// The git-ignored files that the course's own text has content from.
+    pub ignored_files: Vec<String>,
 }
 
 /// Who gets the text of a course.
@@ -49,8 +52,13 @@ impl CourseFolder {
     /// # Errors
     /// The first mistake in the course or in one of its lessons, with its place.
     pub fn load(folder: &Folder) -> Result<Self, LoadError> {
-        let file = CourseFile::read(folder)?;
+        let sources = Sources::in_folder(folder);
+        let file = CourseFile::read(&sources.folder())?;
         let course = Course::of_file(&file)?;
+        let text = course.text_for(Reader::Visitor).expect("it is an author's course");
+        let ignored_files = sources.ignored(&text, &[FILE_NAME], &|folder| {
+            Course::of_file(&CourseFile::read(folder).ok()?).ok()?.text_for(Reader::Visitor)
+        });
         let mut unlisted = lessons_in(folder)?;
 
         let mut lessons: Vec<Arc<Scenario>> = Vec::new();
@@ -66,7 +74,7 @@ impl CourseFolder {
             lessons.push(take_lesson(&entry, &mut unlisted)?);
         }
         check::names(&file, course)?;
-        Ok(Self { course, lessons, unlisted })
+        Ok(Self { course, lessons, unlisted, ignored_files })
     }
 }
 

@@ -23,11 +23,13 @@ enum Fit {
     Typo,
 }
 
+/// The file that describes the [`built_in`] failures.
+pub const BUILT_IN_TEXT: &str = include_str!("../../../../assets/failures.yaml");
+
 /// Those that come with podlab.
 #[must_use]
 pub fn built_in() -> &'static [Failure] {
-    static ALL: LazyLock<Vec<Failure>> =
-        LazyLock::new(|| decode_asset(include_str!("../../../../assets/failures.yaml")));
+    static ALL: LazyLock<Vec<Failure>> = LazyLock::new(|| decode_asset(BUILT_IN_TEXT));
     &ALL
 }
 

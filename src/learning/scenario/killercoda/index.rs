@@ -65,7 +65,7 @@ pub(super) fn convert(
         Ok(read) => read,
         Err(mistake) => {
             let text = Err(Refusal::Mistakes(vec![*mistake]));
-            return Converted { source, text, warnings: Vec::new() };
+            return Converted::new(source, text, Vec::new());
         }
     };
 
@@ -79,7 +79,7 @@ pub(super) fn convert(
     let backend = index.string(&value["backend"], "imageid").unwrap_or("none");
     let Some(workers) = workers_of(backend) else {
         let refusal = Refusal::NotKubernetes { index: index.file(), backend: backend.to_owned() };
-        return Converted { source, text: Err(refusal), warnings: Vec::new() };
+        return Converted::new(source, Err(refusal), Vec::new());
     };
 
     let scenario = index.scenario(&value, member, workers, names);
@@ -90,7 +90,7 @@ pub(super) fn convert(
     } else {
         Err(Refusal::Mistakes(mistakes))
     };
-    Converted { source, text, warnings }
+    Converted::new(source, text, warnings)
 }
 
 /// `None` for a machine without Kubernetes.

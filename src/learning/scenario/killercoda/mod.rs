@@ -15,6 +15,7 @@ use crate::folder::{Folder, FolderError};
 use crate::lint::{Finding, Severity, lint_text};
 use crate::load::load;
 use crate::scenario::Scenario;
+use crate::sources::Sources;
 use course::Member;
 
 const INDEX: &str = "index.json";
@@ -29,6 +30,8 @@ pub struct Converted {
     pub text: Result<String, Refusal>,
     /// What its `index.json` has that is of no effect, and the pictures that cannot be shown.
     pub warnings: Vec<Finding>,
+    /// See [`Scenario::ignored_files`].
+    ignored_files: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,22 +73,37 @@ fn convert_member(
     member: Result<Member, Box<Finding>>,
     names: &mut SortedSet<String>,
 ) -> Converted {
-    match member {
-        Ok(member) => index::convert(folder, &member, names),
-        Err(mistake) => Converted {
-            source: mistake.file.clone(),
-            text: Err(Refusal::Mistakes(vec![*mistake])),
-            warnings: Vec::new(),
-        },
+    let member = match member {
+        Ok(member) => member,
+        Err(mistake) => {
+            let source = mistake.file.clone();
+            return Converted::new(source, Err(Refusal::Mistakes(vec![*mistake])), Vec::new());
+        }
+    };
+
+    let taken_names = names.clone();
+    let sources = Sources::in_folder(folder);
+    let mut converted = index::convert(&sources.folder(), &member, names);
+    if let Ok(text) = &converted.text {
+        let text_in =
+            |folder: &Folder| index::convert(folder, &member, &mut taken_names.clone()).text.ok();
+        converted.ignored_files = sources.ignored(text, &[INDEX], &text_in);
     }
+    converted
 }
 
 impl Converted {
+    fn new(source: String, text: Result<String, Refusal>, warnings: Vec<Finding>) -> Self {
+        Self { source, text, warnings, ignored_files: Vec::new() }
+    }
+
     /// # Errors
     /// Why it cannot be played: what, where, and what to do.
     pub fn load(&self) -> Result<Scenario, String> {
         let text = self.text.as_ref().map_err(Refusal::to_string)?;
-        load(&self.source, text).map_err(|error| error.to_string())
+        let mut scenario = load(&self.source, text).map_err(|error| error.to_string())?;
+        scenario.ignored_files = Some(self.ignored_files.clone());
+        Ok(scenario)
     }
 
     /// What is wrong with it, and what it needs that podlab lacks.

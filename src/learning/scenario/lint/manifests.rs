@@ -13,6 +13,7 @@ use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
 use crate::origins::SourceText;
 use crate::script::meant_among;
+use crate::secrets::SecretValues;
 use crate::spec::ScenarioSpec;
 
 /// Of the wrong values in one object, so many are reported.
@@ -136,7 +137,12 @@ impl Lint<'_> {
         if is_unknown_kind && self.gaps.touch_any(&["cluster/addons", "manifests"]) {
             return;
         }
-        self.error(&pointer, message, hint.or_else(|| is_unknown_kind.then(|| kind_hint(object))));
+        let hint = hint.or_else(|| is_unknown_kind.then(|| kind_hint(object)));
+
+        let is_of_secret = object["kind"] == "Secret";
+        let secrets =
+            if is_of_secret { SecretValues::in_text(text) } else { SecretValues::default() };
+        self.error(&pointer, secrets.hide(&message), hint.map(|hint| secrets.hide(&hint)));
     }
 }
 

@@ -23,6 +23,8 @@ pub struct Rules {
     folder: Vec<String>,
     /// `core.ignoreCase`
     ignores_case: bool,
+    /// Whether the folder, or one above it, is ignored.
+    is_folder_ignored: bool,
 }
 
 struct Rule {
@@ -55,6 +57,7 @@ impl Rules {
     pub fn inside(&self, name: &str) -> Self {
         let mut inner = self.clone();
         inner.folder.push(self.folded(name));
+        inner.is_folder_ignored |= self.ignore(name, EntryKind::Folder);
         inner
     }
 
@@ -68,6 +71,12 @@ impl Rules {
         let names: Vec<&str> = self.folder.iter().chain([&name]).map(String::as_str).collect();
         let mut rules = self.files.iter().flat_map(|file| file.iter());
         rules.rfind(|rule| rule.matches(&names, kind)).is_some_and(|rule| !rule.is_negated)
+    }
+
+    /// Whether git ignores a file of this folder, as `git check-ignore` says it.
+    #[must_use]
+    pub fn ignore_file_or_its_folders(&self, name: &str) -> bool {
+        self.is_folder_ignored || self.ignore(name, EntryKind::File)
     }
 }
 

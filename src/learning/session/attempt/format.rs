@@ -44,6 +44,9 @@ pub struct Header {
     pub source: Arc<str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) sha256: Option<String>,
+    /// See [`Scenario::ignored_files`].
+    #[serde(rename = "ignoredFiles", skip_serializing_if = "Option::is_none")]
+    pub(super) ignored_files: Option<Vec<String>>,
     pub scenario: Arc<str>,
 }
 
@@ -150,6 +153,11 @@ impl Header {
             // Attempts are handed in, and folders tell of the learner's computer.
             source: scenario.source.rsplit(['/', '\\']).next().unwrap_or_default().into(),
             sha256: Some(scenario_hash(&scenario.text)),
+            // An empty list says that the scenario's Secrets are its author's own.
+            ignored_files: scenario
+                .ignored_files
+                .clone()
+                .filter(|files| !files.is_empty() || !scenario.custom_secrets().is_empty()),
             scenario: Arc::clone(&scenario.text),
         }
     }

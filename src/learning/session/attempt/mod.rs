@@ -67,8 +67,9 @@ impl Attempt {
 
         let mut header =
             Header::parse(first).map_err(|error| format!("{file}:{number}: {error}"))?;
-        let scenario = load_stored(&header.source, &header.scenario)
+        let mut scenario = load_stored(&header.source, &header.scenario)
             .map_err(|error| format!("{file}:{number}: {error}"))?;
+        scenario.ignored_files.clone_from(&header.ignored_files);
         let entries =
             Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
 
@@ -80,6 +81,15 @@ impl Attempt {
     #[must_use]
     pub fn duration(&self) -> SimDuration {
         self.entries.back().map_or(SimDuration::ZERO, |entry| entry.at)
+    }
+
+    pub fn inputs(&self) -> impl Iterator<Item = &Input> {
+        self.entries.iter().filter_map(|entry| entry.input.as_ref())
+    }
+
+    /// Every version of the files that are stored beside the inputs, as version 1 did it.
+    pub fn stored_files(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.entries.iter().filter_map(|entry| entry.files.as_deref()).flatten()
     }
 
     /// Lets the attempt end at `at`, paused. Inputs from then on are dropped; the learner's files
