@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::{Locale, LocaleExt};
-use podlab_app::state::outgoing::OutgoingFile;
+use podlab_app::outgoing::OutgoingFile;
 use podlab_import::as_written;
 use podlab_lab::referring::SaveFolder;
 use podlab_scenario::Language;

@@ -38,8 +38,9 @@ pub(crate) fn run(
     language: Option<Language>,
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
-    run_scenario(args, language, out)
-        .inspect_err(|error| lab::report_error(&args.report, &args.scenario, error, language))
+    run_scenario(args, language, out).inspect_err(|error| {
+        lab::report_error(&args.report, &args.scenario, args.scenario.as_ref(), error, language)
+    })
 }
 
 fn run_scenario(

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use podlab_app::state::outgoing::OutgoingFile;
+use podlab_app::outgoing::OutgoingFile;
 use podlab_lab::referring::SaveFolder;
 use podlab_tui::app::computer::StartFolder;
 

@@ -20,6 +20,7 @@
 //! | [`picture`] | the words and marks of the cluster's picture |
 //! | [`pane`] | what the other panes show |
 //! | [`web`] [`plain`] [`handout`] | all this as data for a web page, as lines of text, and on paper |
+//! | [`outgoing`] | the check of everything that is passed on to other people |
 //! | [`compat`] | released types that the app has outgrown |
 //!
 //! This crate is internal, and only what `podlab::` exports is promised to users. A type that is
@@ -39,6 +40,7 @@ pub mod key;
 pub mod keymap;
 pub mod lab;
 pub mod locale;
+pub mod outgoing;
 pub mod pane;
 pub mod picture;
 pub mod plain;

@@ -183,6 +183,14 @@ pub fn minutes_and_seconds(span: SimDuration) -> String {
     format!("{}:{:02}", span.as_secs() / 60, span.as_secs() % 60)
 }
 
+/// The texts of all languages, as they are written.
+pub(crate) fn catalogues() -> impl Iterator<Item = &'static str> {
+    let languages = [Language::English, Language::TraditionalChinese, Language::SimplifiedChinese];
+    languages
+        .into_iter()
+        .flat_map(|language| [vec![source(language)], finding_sources(language)].concat())
+}
+
 fn source(language: Language) -> &'static str {
     match language {
         Language::English => ENGLISH,

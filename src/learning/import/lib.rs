@@ -17,7 +17,8 @@
 //! | writing | `story`, `writer`, `privacy`, `report` |
 //!
 //! Two modules are apart from these steps. [`as_written`] applies a repository without changing it,
-//! and [`export`] goes the other way, from a lesson to a real cluster.
+//! and [`export`] goes the other way, from a lesson to a real cluster. Reports and saved sessions use
+//! the redaction too, through [`AllowList`].
 
 mod appended;
 pub mod as_written;
@@ -56,6 +57,8 @@ use placeholders::Placeholders;
 use story::Story;
 
 pub use dump::Dump;
+pub use placeholders::Withheld;
+pub use redaction::{AllowList, is_place_of_credential};
 pub use report::Report;
 
 /// What the lesson is for.

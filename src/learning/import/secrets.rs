@@ -12,7 +12,7 @@ use crate::placeholders::Placeholders;
 use crate::report::{Report, counted, some_of};
 
 /// A shorter value, such as `admin` or `5432`, is not looked for in other objects.
-pub(crate) const SEARCHED_MIN: usize = 6;
+const SEARCHED_MIN: usize = 6;
 /// The fields of built-in kinds that hold free text. In the others a value such as `postgres` is a
 /// name that happens to be the same.
 const TEXT_FIELDS: [&str; 3] = ["value", "command", "args"];
@@ -127,7 +127,7 @@ fn searched_values(dump: &Dump, placeholders: &mut Placeholders) -> Vec<(String,
 }
 
 /// Returns whether any was found.
-pub(crate) fn replace_values(key: &Key, object: &mut Value, values: &[(String, String)]) -> bool {
+fn replace_values(key: &Key, object: &mut Value, values: &[(String, String)]) -> bool {
     let mut is_found = false;
     let mut replace = |text: &mut String| {
         for (value, replacement) in values {

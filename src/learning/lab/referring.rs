@@ -1,16 +1,12 @@
 //! Makes a saved experiment refer to the user's files, in place of the copies that it contains.
-//!
-//! Masking cannot find every password in a copy, while a path contains none.
 
 use serde_json::{Value, json};
 
-use podlab_import::export::{Withheld, manifests};
+use podlab_import::export::manifests;
 use podlab_model::yaml;
 use podlab_scenario::bundle::references::{self, Field, Reference};
 use podlab_scenario::experiment::COPIED_HEADING;
 use podlab_scenario::{Folder, Scenario, load_in, run};
-
-use crate::variant::OF_PLACEHOLDERS;
 
 /// The folder in which an experiment is saved.
 pub struct SaveFolder {
@@ -41,7 +37,7 @@ pub fn rewrite(copy: &str, opened: &Scenario, target: &SaveFolder, seed: u64) ->
         return None;
     }
 
-    let copy = copy.replacen(COPIED_HEADING, "", 1).replacen(OF_PLACEHOLDERS, "", 1);
+    let copy = copy.replacen(COPIED_HEADING, "", 1);
     let documents = documents_in(&copy)?;
     let (document, exported) = documents.split_first()?;
     let text = if exported.is_empty() {
@@ -51,13 +47,8 @@ pub fn rewrite(copy: &str, opened: &Scenario, target: &SaveFolder, seed: u64) ->
     } else {
         let text = in_place_of_export(&copy, &documents, &references)?;
         let loaded = load_in(&target.folder, "", &text).ok()?;
-        let mut built = manifests(&run::settled(&loaded, seed).ok()?);
-        Withheld::take_from(&mut built);
-        built
-            .iter()
-            .map(without_helm_marks)
-            .eq(exported.iter().map(without_helm_marks))
-            .then_some(text)?
+        let built = manifests(&run::settled(&loaded, seed).ok()?);
+        built.iter().map(comparable).eq(exported.iter().map(comparable)).then_some(text)?
     };
     Some(Referring { text, paths })
 }
@@ -66,20 +57,16 @@ fn documents_in(text: &str) -> Option<Vec<Value>> {
     Some(yaml::read("", text).ok()?.into_iter().map(|document| document.value).collect())
 }
 
-/// Replaces the fields in the text, so that the user's comments are kept. Returns `None` if a field
-/// was edited.
+/// Replaces the fields in the text, so that the user's comments are kept. A field that was edited or
+/// added stays.
 fn with_references(copy: &str, document: &Value, references: &[Reference]) -> Option<String> {
     let mut text = copy.to_owned();
     for (field, pointer) in references::fields_of(document) {
         let value = document.pointer(&pointer)?;
-        let reference =
-            references.iter().find(|one| one.field == field && one.bundled == *value)?;
-
-        let bundled = as_text(field, value);
-        if !text.contains(&bundled) {
-            return None;
+        let reference = references.iter().find(|one| one.field == field && one.bundled == *value);
+        if let Some(reference) = reference {
+            text = text.replacen(&as_text(field, value), &as_text(field, &reference.written), 1);
         }
-        text = text.replacen(&bundled, &as_text(field, &reference.written), 1);
     }
     Some(text)
 }
@@ -101,7 +88,7 @@ fn in_place_of_export(copy: &str, documents: &[Value], references: &[Reference])
     let heading =
         copy.strip_suffix(&Vec::from_iter(documents.iter().map(yaml::write)).join("---\n"))?;
     let mut document = documents.first()?.clone();
-    if !references::fields_of(&document).is_empty() {
+    if document["spec"].get("manifests").is_some() {
         return None;
     }
 
@@ -113,9 +100,15 @@ fn in_place_of_export(copy: &str, documents: &[Value], references: &[Reference])
     Some(format!("{heading}{}", yaml::write(&document)))
 }
 
-/// `helm install` marks its objects, while an experiment only renders the chart.
-fn without_helm_marks(object: &Value) -> Value {
+/// `helm install` marks its objects, while an experiment only renders the chart. A chart may also
+/// generate other passwords each time.
+fn comparable(object: &Value) -> Value {
     let mut object = object.clone();
+    if object["kind"] == "Secret"
+        && let Some(Value::Object(data)) = object.get_mut("data")
+    {
+        data.values_mut().for_each(|value| *value = Value::Null);
+    }
     if let Some(Value::Object(metadata)) = object.get_mut("metadata") {
         for entries in metadata.values_mut().filter_map(Value::as_object_mut) {
             entries.retain(|key, _| {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_cluster::Cluster;
-use podlab_import::export::{Withheld, manifests};
+use podlab_import::export::manifests;
 use podlab_model::yaml;
 use podlab_scenario::Scenario;
 use podlab_scenario::failure::{self, Plan, Target};
@@ -17,10 +17,6 @@ use crate::trial::LabError;
 /// What an experiment takes over from the scenario in which it was tried.
 pub(crate) const SURROUNDINGS: [&str; 6] =
     ["cluster", "workloads", "settle", "images", "behaviours", "load"];
-pub(crate) const OF_PLACEHOLDERS: &str = "\
-# The values of Secrets have been replaced by placeholders. If a program needs a real one, remove
-# that Secret here, and name your own file for it in `spec.manifests`.
-";
 
 /// Masters cannot be added to a running cluster, so the scenario starts anew.
 ///
@@ -36,10 +32,13 @@ pub fn with_masters(
     file["spec"]["manifests"] = manifests(cluster).into();
 
     let changed = podlab_scenario::load_stored(&scenario.source, &yaml::write(&file));
-    changed.map(Arc::new).map_err(|error| LabError::Refused(error.to_string()))
+    let mut changed = changed.map_err(|error| LabError::Refused(error.to_string()))?;
+    changed.ignored_files.clone_from(&scenario.ignored_files);
+    Ok(Arc::new(changed))
 }
 
-/// The text of an experiment in which the plan strikes the application of `before`.
+/// The text of an experiment in which the plan strikes the application of `before`. It has the real
+/// values of all objects.
 ///
 /// # Errors
 /// When the scenario's own text cannot be read.
@@ -59,9 +58,6 @@ pub fn experiment_file(
     }
     spec["timeline"] = json!([entry]);
 
-    let mut objects = manifests(before);
-    let withheld = Withheld::take_from(&mut objects);
-
     // The file has the failure itself only where its name alone would mean something else.
     let original = failure::find(scenario, &plan.failure.name);
     let original = original.map_err(|error| LabError::Refused(error.to_string()))?;
@@ -69,7 +65,6 @@ pub fn experiment_file(
     let repeat = plan.to_repeat();
     if !failure::built_in().contains(original) || !fresh.is_ok_and(|it| it.to_repeat() == repeat) {
         spec["failures"] = json!([repeat.written(original)]);
-        withheld.replace_in(&mut spec["failures"]);
     }
 
     // The files may be a user's whole folder, and only a scenario's own failure can need them.
@@ -77,14 +72,11 @@ pub fn experiment_file(
         && let Some(files) = old["spec"].get("files")
     {
         spec["files"] = files.clone();
-        withheld.replace_in(&mut spec["files"]);
     }
 
     let file = json!({"apiVersion": old["apiVersion"], "kind": "Scenario", "metadata": {"name": name}, "spec": spec});
-    let has_secrets = objects.iter().any(|it| it["kind"] == "Secret");
-    let heading = if has_secrets { OF_PLACEHOLDERS } else { "" };
-    let documents = [file].into_iter().chain(objects);
-    Ok(heading.to_owned() + &Vec::from_iter(documents.map(|it| yaml::write(&it))).join("---\n"))
+    let documents = [file].into_iter().chain(manifests(before));
+    Ok(Vec::from_iter(documents.map(|it| yaml::write(&it))).join("---\n"))
 }
 
 /// The target by which a plan is made again. A workload may have moved to another node by then, and

@@ -84,7 +84,7 @@ spec:
 
 #[slow]
 #[test]
-fn a_saved_experiment_has_placeholders_says_so_and_runs() {
+fn a_failure_that_is_saved_after_a_change_refers_to_the_files_and_repeats_the_change() {
     let data = application(PASSWORD, &format!("[ $password = {PASSWORD} ] && sleep 1d"));
     let typed = data.path().join("typed");
     // After this change, the folder's files no longer build the cluster.
@@ -101,8 +101,10 @@ fn a_saved_experiment_has_placeholders_says_so_and_runs() {
 
     let saved = fs::read_to_string(data.path().join("app/sigterm-1.yaml")).expect(&told);
     assert!(!has_password(&saved) && !saved.contains(".env"), "{saved}");
-    assert!(saved.starts_with("# The values of Secrets have been replaced by placeholders."));
-    assert!(saved.contains("postgres://postgres:placeholder-1@postgres:5432"), "{saved}");
+    assert!(
+        saved.contains("kubectl create configmap extra") && !saved.contains("busybox"),
+        "{saved}"
+    );
 
     let (code, printed) = podlab(data.path(), "run app/sigterm-1.yaml");
     assert!(

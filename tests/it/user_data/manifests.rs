@@ -35,7 +35,7 @@ fn folder_with(files: &[(&str, &str)]) -> TempDir {
     folder
 }
 
-/// The URL has the password in another spelling than the Secret, so that masking misses it.
+/// The URL has the password in another spelling than the Secret.
 fn chart() -> TempDir {
     let template = format!(
         "{DEPLOYMENT}        env: [{{name: DB, value: 'postgres://app:{{{{ urlquery .Values.password }}}}@db'}}]
@@ -158,15 +158,15 @@ spec:
 
 #[slow]
 #[test]
-fn an_experiment_that_cannot_refer_to_the_files_copies_them_with_a_warning() {
+fn an_experiment_that_cannot_refer_to_the_files_has_placeholders() {
     let folder = kustomization();
     let elsewhere = folder.path().join("elsewhere");
     fs::create_dir(&elsewhere).unwrap();
 
     let mut terminal = start(&elsewhere, "play ../app");
-    scale_web(&mut terminal).types(SAVE).sees("app-1.yaml").sees("sharing");
+    scale_web(&mut terminal).types(SAVE).sees("app-1.yaml").sees("placeholders");
 
-    assert!(!fs::read_to_string(elsewhere.join("app-1.yaml")).unwrap().contains("MARKER-of-env"));
+    assert_no_marker(&elsewhere.join("app-1.yaml"));
     fs::remove_dir_all(folder.path().join("app")).unwrap();
     assert_eq!(podlab(&elsewhere, "run app-1.yaml").0, 0);
 }

@@ -11,6 +11,7 @@ use podlab_app::lab::sections::Happening;
 use podlab_app::lab::time_chart::{Frame, Mark, TimeChart};
 use podlab_app::lab::{assumptions, headline, report_file, words};
 use podlab_app::locale::Locale;
+use podlab_app::outgoing::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::stand_ins;
 use podlab_engine::SimDuration;
@@ -66,6 +67,7 @@ pub(super) fn print(
         plan = Arc::new(better);
     }
 
+    let private = PrivateValues::of_run(&stage.scenario, &cluster);
     let comparison = Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), baseline);
     let is_own_application = args.from.is_some();
     let chart = |comparison: &Comparison| match Chart::new(locale, &plan, comparison) {
@@ -76,7 +78,14 @@ pub(super) fn print(
     };
     let finish = |mut comparison: Comparison| {
         threads::for_each(comparison.open_series(), Series::finish)?;
-        let page = report_file::of_failure(locale, &plan, account, recording, &chart(&comparison));
+        let page = report_file::of_failure(
+            locale,
+            &private,
+            &plan,
+            account,
+            recording,
+            &chart(&comparison),
+        );
         args.write_report(page, &assumed, &stage.ways).map(|()| comparison)
     };
     if args.output == Format::Json {

@@ -11,6 +11,7 @@ use podlab_app::lab::sections::{self, Entry, Section};
 use podlab_app::lab::variants::Rows;
 use podlab_app::lab::{assumptions, closing, overview, variants, verdict};
 use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::outgoing::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
 use podlab_cluster::Cluster;
@@ -133,11 +134,12 @@ pub(crate) fn run(
     }
 
     for report in reports {
+        let private = &PrivateValues::of_run(scenario, &start);
         if report.is_junit {
-            report.write(&junit::of(locale, &verdict))?;
+            report.write(&junit::of(locale, private, &verdict))?;
         } else {
             let mut html =
-                report_file::of_experiment(locale, &programme, &start, compared.as_ref());
+                report_file::of_experiment(locale, private, &programme, &start, compared.as_ref());
             report_file::write_source(&programme, &mut html);
             report.write(&html.with_verdict(conclusion.clone()).into_file(Some(&command(args))))?;
         }

@@ -99,8 +99,10 @@ pub(crate) fn run(
     out: &mut Console<'_>,
 ) -> Result<u8, Failure> {
     let title = args.name.as_deref().unwrap_or("podlab break");
+    let input =
+        args.from.as_deref().unwrap_or(args.scenario.as_deref().unwrap_or_default().as_ref());
     break_or_list(args, language, out)
-        .inspect_err(|error| report_error(args.report.as_slice(), title, error, language))
+        .inspect_err(|error| report_error(args.report.as_slice(), title, input, error, language))
 }
 
 fn break_or_list(

@@ -6,26 +6,37 @@ use std::path::{Path, PathBuf};
 
 use podlab_app::lab::report_file::{self, MARK, junit};
 use podlab_app::locale::Locale;
+use podlab_app::outgoing::PrivateValues;
+use podlab_model::text;
 use podlab_scenario::Language;
 
+use crate::disk_folder::Visits;
 use crate::failure::{Failure, warn};
-use crate::files::replace;
+use crate::files::{read_file, replace};
+use crate::repository::Repository;
+use crate::sources::LessonFile;
 
 /// Writes an error into each report, so that CI does not publish the result of an earlier run.
+/// `input` is the scenario or the manifests that the error may quote.
 pub(crate) fn report_error(
     paths: &[PathBuf],
     title: &str,
+    input: &Path,
     error: &Failure,
     language: Option<Language>,
 ) {
-    let message = error.to_string();
+    if paths.is_empty() {
+        return;
+    }
+
+    let (message, private) = (error.to_string(), PrivateValues::of_files(files_at(input)));
     // A path that is refused holds no report of podlab's.
     for report in paths.iter().filter_map(|path| ReportPath::new(path).ok()) {
         let locale = Locale::new(language.unwrap_or(Language::English));
         let text = if report.is_junit {
-            junit::of_error(&locale, title, &message)
+            junit::of_error(&locale, &private, title, &message)
         } else {
-            report_file::of_error(&locale, title, &message)
+            report_file::of_error(&locale, &private, title, &message)
         };
         if let Err(unwritten) = report.write(&text)
             && unwritten.to_string() != message
@@ -33,6 +44,33 @@ pub(crate) fn report_error(
             warn(unwritten);
         }
     }
+}
+
+/// Returns the names and texts of the files that are read for a scenario or for manifests. What
+/// cannot be read cannot have been quoted either.
+fn files_at(input: &Path) -> Vec<(String, String)> {
+    let mut files = Vec::new();
+    if input.is_file() {
+        let visits = Visits::default();
+        visits.note(input);
+        drop(LessonFile::read(input, Some(visits.clone())).map(|file| file.try_load()));
+        let paths = visits.then().into_keys().filter(|path| path.is_file());
+        files.extend(paths.filter_map(|path| Some((read_file(&path).ok()?, path))));
+    }
+    if (input.is_file() || input.is_dir())
+        && let Ok(repository) = Repository::open(input)
+    {
+        for (name, content) in repository.ways.all.iter().flat_map(|way| way.files()) {
+            files.push((content.to_vec(), repository.root.join(name)));
+        }
+    }
+
+    let named = files.into_iter().map(|(content, path)| {
+        let text =
+            text::decode(&content).unwrap_or_else(|_| String::from_utf8_lossy(&content).into());
+        (path.display().to_string(), text)
+    });
+    named.collect()
 }
 
 pub(super) struct ReportPath<'p> {

@@ -9,6 +9,7 @@ use podlab_app::lab::table::Table;
 use podlab_app::lab::words::{count, target as name, time};
 use podlab_app::lab::{assumptions, harms, report_file};
 use podlab_app::locale::Locale;
+use podlab_app::outgoing::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_engine::{SimDuration, SortedSet};
@@ -44,7 +45,8 @@ pub(super) fn print(
     })?;
     let rows = workloads.iter().zip(results.into_iter().flatten());
     let assumed = assumptions::sentences(locale, &stage.cluster);
-    args.write_report(report(&mut rows.clone(), locale), &assumed, &stage.ways)?;
+    let private = PrivateValues::of_run(&stage.scenario, &stage.cluster);
+    args.write_report(report(&mut rows.clone(), locale, &private), &assumed, &stage.ways)?;
     if args.output == Format::Json {
         let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, &results)));
         return Ok(writeln!(out, "{}", json!({"workloads": rows, "assumed": assumed}))?);
@@ -101,6 +103,7 @@ fn padded(column: usize, text: &str) -> String {
 fn report<'l>(
     rows: &mut dyn Iterator<Item = (&ObjectKey, [Tried; 4])>,
     locale: &'l Locale,
+    private: &'l PrivateValues,
 ) -> report_file::Page<'l> {
     let headings =
         ["workload"].iter().chain(&FAILURES).map(|it| locale.text(&format!("lab-all-{it}")));
@@ -111,7 +114,7 @@ fn report<'l>(
             .collect()
     });
 
-    let mut page = report_file::Page::new(locale, &locale.text("report-survival"), None);
+    let mut page = report_file::Page::new(locale, private, &locale.text("report-survival"), None);
     page.table(&Table { headings: headings.collect(), rows: rows.collect() });
     page.sentences(&[Sentence::new(
         locale.with("lab-all-legend", &[("rate", RATE.into())]),

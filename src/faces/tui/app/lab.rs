@@ -7,10 +7,10 @@ use podlab_app::lab::saving::{Saved, experiment_in_focus, has_typed_changes};
 use podlab_app::lab::state::{Lab, LabCommand, Notice, Shown};
 use podlab_app::lab::{board, fix_tests, typed};
 use podlab_app::locale::{LocaleExt, minutes_and_seconds};
+use podlab_app::outgoing::FileCheck;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
-use podlab_app::state::outgoing::SecretFilter;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog;
@@ -139,13 +139,13 @@ pub(super) fn save(ui: &mut Ui, what: Saved) -> Result<String, String> {
             "lab-nothing-yet"
         })
     })?;
-    let text = what
-        .text(active, &name, locale)
+    let check = FileCheck::new(origin, &active.session);
+    let written = what
+        .file(active, &check, &name, computer.destination.folder_of(&name).as_ref(), locale)
         .map_err(|error| error.to_string())?
         .ok_or_else(|| locale.text("lab-not-ended"))?;
 
-    let filter = SecretFilter::new(origin, active.session.cluster());
-    let written = computer.destination.write(&name, text.as_bytes(), &filter)?;
+    computer.destination.write(&written)?;
     let folder = computer.destination.name(locale);
     let is_of_failure =
         what == Saved::Experiment && experiment_in_focus(&active.view().lab).is_none();

@@ -8,6 +8,7 @@ use super::Audience;
 use super::html::escaped;
 use super::writer::Writer;
 use crate::lab::{report_file, results};
+use crate::outgoing::PrivateValues;
 
 const LINES_FOR_PREDICTION: usize = 3;
 
@@ -16,7 +17,9 @@ pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
     let locale = writer.context.locale;
     if writer.audience == Audience::Teacher {
         let played = Programme::finished(start.clone());
-        return report_file::of_experiment(locale, &played, start.cluster(), None).into_fragment();
+        let private = PrivateValues::of_run(&played.scenario, start.cluster());
+        return report_file::of_experiment(locale, &private, &played, start.cluster(), None)
+            .into_fragment();
     }
 
     let programme = Programme::of(start.lesson(), start.cluster());

@@ -82,7 +82,11 @@ pub fn write(session: &mut Session, text: String) {
 /// The first mistake in it.
 pub fn open(old: &Session, locale: &Locale) -> Result<Session, Mistake> {
     let scenario = match written(old) {
-        Some(text) => Arc::new(read(&text, locale)?),
+        Some(text) => {
+            let mut edited = read(&text, locale)?;
+            edited.ignored_files.clone_from(&old.scenario().ignored_files);
+            Arc::new(edited)
+        }
         None => Arc::clone(old.scenario()),
     };
     let mut new = Session::open(scenario, old.cluster().seed().0).map_err(|error| {

@@ -1,12 +1,14 @@
 //! What can be saved of an experiment, or of a failure in the lab: a file that runs it, or its report.
 
 use podlab_lab::{Fact, LabError, Programme, saved_steps, variant};
+use podlab_scenario::bundle::references;
 use podlab_session::past::Past;
 
 use super::chart::Chart;
 use super::state::Lab;
 use super::{draft, report_file};
 use crate::locale::Locale;
+use crate::outgoing::{FileCheck, OutgoingFile, PrivateValues, SaveFolder};
 use crate::state::active_session::ActiveSession;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,56 +43,69 @@ impl Saved {
         Some((1..10_000).map(move |number| format!("{stem}-{number}.{extension}")))
     }
 
-    /// `None` for a report of something that has not ended.
+    /// Returns the file to write into `folder`, or `None` if what it is about has not ended.
     ///
     /// # Errors
     /// When the scenario cannot be written as an experiment.
-    pub fn text(
+    pub fn file(
         self,
         active: &ActiveSession,
-        file: &str,
+        check: &FileCheck<'_>,
+        path: &str,
+        folder: Option<&SaveFolder>,
         locale: &Locale,
-    ) -> Result<Option<String>, LabError> {
-        let (session, runs) = (&active.session, active.view.lab.live.runs());
-        match self {
-            Self::Report => Ok(report(active, locale)),
-            Self::Steps => saved_steps::write(session, file.trim_end_matches(".yaml")).map(Some),
+    ) -> Result<Option<OutgoingFile>, LabError> {
+        let name = path.trim_end_matches(".yaml");
+        let recorded = match self {
+            Self::Report => return Ok(report(active, path, locale)),
             Self::Experiment if experiment_in_focus(&active.view.lab).is_some() => {
-                Ok(Some(draft::text(session)))
+                let text = draft::text(&active.session);
+                return Ok(Some(check.edited_experiment(path, &text, folder)));
             }
-            Self::Experiment => {
-                let Some((plan, before)) = runs.last_plan().zip(runs.before_last()) else {
-                    return Ok(None);
-                };
-                variant::experiment_file(
-                    session.scenario(),
-                    before,
-                    plan,
-                    file.trim_end_matches(".yaml"),
-                )
-                .map(Some)
-            }
-        }
+            Self::Experiment => last_failure(active, name)?,
+            Self::Steps => Some(saved_steps::write(&active.session, name)?),
+        };
+        Ok(recorded.map(|text| check.recorded_experiment(path, &text, folder)))
     }
 }
 
-fn report(active: &ActiveSession, locale: &Locale) -> Option<String> {
+/// Returns an experiment that repeats the user's last failure.
+fn last_failure(active: &ActiveSession, name: &str) -> Result<Option<String>, LabError> {
+    let (session, live) = (&active.session, &active.view.lab.live);
+    let Some((plan, before)) = live.runs().last_plan().zip(live.runs().before_last()) else {
+        return Ok(None);
+    };
+
+    // With the commands that have changed them, the user's files need not be copied.
+    if !references::paths(session.scenario()).is_empty()
+        && let Some(step) = live.last_failure().and_then(|item| item.step())
+        && let Some(text) = saved_steps::write_up_to(session, step.at, name)
+    {
+        return Ok(Some(text));
+    }
+    variant::experiment_file(session.scenario(), before, plan, name).map(Some)
+}
+
+fn report(active: &ActiveSession, path: &str, locale: &Locale) -> Option<OutgoingFile> {
+    let start = Past::at_arrival(&active.session);
+    let private = &PrivateValues::of_session(&active.session, start.cluster());
+
     let page = if let Some(played) = experiment_in_focus(&active.view.lab) {
-        let start = Past::at_arrival(&active.session);
         let variants = active.view.dashboard.fixes.variants();
-        let mut page = played
-            .is_over()
-            .then(|| report_file::of_experiment(locale, played, start.cluster(), variants))?;
+        let mut page = played.is_over().then(|| {
+            report_file::of_experiment(locale, private, played, start.cluster(), variants)
+        })?;
         report_file::write_source(played, &mut page);
         page
     } else {
         let (lab, live) = (&active.view.lab, &active.view.lab.live);
         let item = live.last_failure().filter(|item| item.is_over())?;
         let comparison = lab.fix_tests.finished(live, active.session.scenario())?;
-        let compared = Chart::new(locale, item.plan()?, &comparison);
-        report_file::of_failure(locale, item.plan()?, item.account()?, live.recording()?, &compared)
+        let (plan, account, recording) = (item.plan()?, item.account()?, live.recording()?);
+        let compared = Chart::new(locale, plan, &comparison);
+        report_file::of_failure(locale, private, plan, account, recording, &compared)
     };
-    Some(page.into_file(None))
+    Some(FileCheck::report(path, page))
 }
 
 /// Whether the learner has changed the cluster of an experiment, which its file does not tell.

@@ -16,7 +16,6 @@ pub mod long_output;
 pub mod notification;
 pub mod object_cache;
 pub mod origin;
-pub mod outgoing;
 pub mod pod_changes;
 pub mod preferences;
 pub mod preview;

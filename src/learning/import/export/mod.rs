@@ -1,9 +1,7 @@
 //! What a learner has built, as files for a real cluster: manifests, and the sources of podlab's images.
 
-mod foreign_secrets;
 mod images;
 mod objects;
-mod secrets;
 
 use serde_json::Value;
 
@@ -17,10 +15,8 @@ use podlab_scenario::Lesson;
 use crate::as_written::object::key_of;
 use crate::json::{self, text};
 
-pub use foreign_secrets::ForeignSecrets;
 pub use images::Image;
 pub use objects::manifests;
-pub use secrets::Withheld;
 
 /// The folder of the manifests.
 pub const MANIFESTS: &str = "manifests/";

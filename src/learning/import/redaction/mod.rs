@@ -4,8 +4,9 @@
 //! Equal values stay equal, so a Pod still differs from its neighbour where it did, and a client
 //! still has its server's password.
 //!
-//! Reading order: `fields`, `names`, `vocabulary`, `values`, `texts`.
+//! Reading order: `fields`, `names`, `vocabulary`, `values`, `texts`, `allow_list`.
 
+mod allow_list;
 mod fields;
 mod names;
 mod texts;
@@ -26,25 +27,25 @@ use names::reads_like_words;
 use texts::Syntax;
 use vocabulary::Vocabulary;
 
+pub use allow_list::{AllowList, is_place_of_credential};
 pub(crate) use names::Holds;
 
 pub(crate) fn replace_values(dump: &mut Dump, placeholders: &mut Placeholders) {
-    let mut redactor =
-        Redactor { vocabulary: Vocabulary::new(), selected: SortedSet::new(), placeholders };
-
+    let mut redactor = Redactor::new(std::mem::take(placeholders));
     for (key, object) in &dump.objects {
         redactor.learn_object(key, object);
     }
     for (key, object) in dump.objects.iter_mut() {
         redactor.object(key, object);
     }
+    *placeholders = redactor.placeholders;
 }
 
-struct Redactor<'p> {
+struct Redactor {
     vocabulary: Vocabulary,
     /// The keys of the labels and taints by which something selects.
     selected: SortedSet<String>,
-    placeholders: &'p mut Placeholders,
+    placeholders: Placeholders,
 }
 
 /// Changes a string, or each string of a list.
@@ -66,7 +67,11 @@ fn held_in(holder: &Value, name: &str) -> Holds {
     }
 }
 
-impl Redactor<'_> {
+impl Redactor {
+    fn new(placeholders: Placeholders) -> Self {
+        Self { vocabulary: Vocabulary::new(), selected: SortedSet::new(), placeholders }
+    }
+
     fn learn_object(&mut self, key: &Key, object: &Value) {
         self.vocabulary.learn(&key.name);
         self.vocabulary.learn(&key.namespace);
@@ -219,7 +224,7 @@ impl Redactor<'_> {
             && let Some((login, rest)) = text.split_once('@')
             && !rest.starts_with("sha256")
         {
-            return format!("{}@{rest}", self.placeholders.replace(login));
+            return format!("{}@{rest}", self.placeholders.replace_credential(login));
         }
 
         match Field::of(parent, name) {

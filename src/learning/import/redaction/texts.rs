@@ -67,7 +67,7 @@ pub(super) fn announced_by(word: &str) -> Holds {
     }
 }
 
-impl Redactor<'_> {
+impl Redactor {
     /// One item of `command` or `args`. `holds` is what the item before it has announced.
     pub(super) fn argument(&mut self, holds: Holds, text: &str) -> String {
         let is_script = text.trim().contains(char::is_whitespace) || text.contains(['|', '>', '<']);
@@ -113,8 +113,8 @@ impl Redactor<'_> {
     }
 }
 
-struct Scan<'s, 'p> {
-    redactor: &'s mut Redactor<'p>,
+struct Scan<'s> {
+    redactor: &'s mut Redactor,
     syntax: Syntax,
     rest: &'s str,
     kept: String,
@@ -124,7 +124,7 @@ struct Scan<'s, 'p> {
     previous: &'s str,
 }
 
-impl<'s> Scan<'s, '_> {
+impl<'s> Scan<'s> {
     fn step(&mut self, first: char) {
         if let Some(inner) = quoted(self.rest) {
             self.copy(1);

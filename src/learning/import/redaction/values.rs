@@ -25,7 +25,7 @@ pub(super) fn map_parts(
     changed
 }
 
-impl Redactor<'_> {
+impl Redactor {
     pub(super) fn value(&mut self, holds: Holds, text: &str) -> String {
         let value = text.trim();
         let is_one_word = !value.contains(char::is_whitespace);
@@ -54,6 +54,8 @@ impl Redactor<'_> {
     pub(super) fn whole(&mut self, holds: Holds, text: &str) -> String {
         if self.is_harmless(holds, text) {
             text.to_owned()
+        } else if holds.may_be_credential() {
+            self.placeholders.replace_credential(text)
         } else {
             self.placeholders.replace(text)
         }

@@ -38,6 +38,10 @@ impl Vocabulary {
         }
     }
 
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.names.iter().map(String::as_str)
+    }
+
     pub(super) fn is_name(&self, word: &str) -> bool {
         self.names.contains(word) || self.variables.contains(word)
     }

@@ -19,6 +19,19 @@ use actions::Action;
 pub struct TypedCommand {
     pub at: SimTime,
     pub command: String,
+    /// `None` while it runs.
+    pub ended_at: Option<SimTime>,
+    /// Whether it ended with an error. A command that the user has interrupted has not failed.
+    pub has_failed: bool,
+}
+
+/// The exit status after ctrl-c.
+const INTERRUPTED: u8 = 130;
+
+/// Every line that was entered at the shell, after completion and editing.
+#[must_use]
+pub fn typed_lines(session: &Session) -> Vec<String> {
+    session.shell_commands().iter().map(|(_, command)| command.line.to_string()).collect()
 }
 
 /// The typed commands that changed something, and descriptions of those that no line can repeat.
@@ -27,12 +40,18 @@ pub fn typed_commands(session: &Session) -> (Vec<TypedCommand>, Vec<String>) {
     let (mut commands, mut omitted) = (Vec::new(), Vec::new());
     let mut past = session.clone();
     for (terminal, typed) in session.shell_commands() {
-        match shell::lines(&mut past, terminal, typed) {
-            Some(lines) => commands.extend(
-                lines.into_iter().map(|command| TypedCommand { at: typed.started_at, command }),
-            ),
-            None => omitted.push(typed.line.to_string()),
-        }
+        let Some(lines) = shell::lines(&mut past, terminal, typed) else {
+            omitted.push(typed.line.to_string());
+            continue;
+        };
+
+        let status = typed.ending.and_then(|ending| ending.status);
+        commands.extend(lines.into_iter().map(|command| TypedCommand {
+            at: typed.started_at,
+            command,
+            ended_at: typed.ending.map(|ending| ending.at),
+            has_failed: !matches!(status, None | Some(0 | INTERRUPTED)),
+        }));
     }
     (commands, omitted)
 }

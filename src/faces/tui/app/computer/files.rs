@@ -1,8 +1,8 @@
 //! Brings the learner's own files to the workstation, and takes them back with `save`.
 
 use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::outgoing::{Consent, FileCheck, HomeFile, OutgoingFile, SaveFolder};
 use podlab_app::state::notification::Notification;
-use podlab_app::state::outgoing::{OutgoingFile, SaveFolder, SecretFilter};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::own_files::{self, Files, Mirror, SaveError, Update};
@@ -103,32 +103,38 @@ impl Destination {
         }
     }
 
-    /// Writes a file, and returns it as it was written.
-    pub(crate) fn write(
-        &mut self,
-        path: &str,
-        content: &[u8],
-        filter: &SecretFilter,
-    ) -> Result<OutgoingFile, String> {
-        let replaced = match self {
-            Self::Folder(followed) if !path.ends_with('/') => followed.folder.read(path)?,
-            _ => None,
-        };
-        let folder = match self {
+    /// The folder of a file that is saved at this path, if that is on a disk.
+    pub(crate) fn folder_of(&self, path: &str) -> Option<SaveFolder> {
+        match self {
             Self::Nowhere | Self::Browser(_) => None,
             Self::Start(folder) => folder.open(),
             Self::Folder(followed) => followed.folder.folder_of(path),
-        };
-        let replaced = replaced.as_deref().unwrap_or_default();
-        let file = filter.apply(path, content, replaced, folder.as_ref());
+        }
+    }
 
+    /// The file at `source` in the home folder, which is to be saved at `path`.
+    fn home_file<'f>(
+        &self,
+        source: &'f str,
+        path: &'f str,
+        content: &'f [u8],
+    ) -> Result<HomeFile<'f>, String> {
+        let original = match self {
+            Self::Folder(followed) if !source.ends_with('/') => followed.folder.read(source)?,
+            _ => None,
+        };
+        let (original, folder) = (original.unwrap_or_default(), self.folder_of(path));
+        Ok(HomeFile { source, path, content, original, folder })
+    }
+
+    pub(crate) fn write(&mut self, file: &OutgoingFile) -> Result<(), String> {
         match self {
             Self::Nowhere => {}
-            Self::Start(folder) => folder.create(&file)?,
-            Self::Folder(followed) => followed.folder.write(&file)?,
+            Self::Start(folder) => folder.create(file)?,
+            Self::Folder(followed) => followed.folder.write(file)?,
             Self::Browser(saved) => saved.push(file.clone()),
         }
-        Ok(file)
+        Ok(())
     }
 
     /// A path for a new file that replaces nothing. A number after the extension keeps a changed
@@ -147,12 +153,10 @@ impl Destination {
     }
 }
 
-/// Adds to the message about saved files what the user has to know before sharing them. It comes
-/// first, because the message may end with a command.
+/// Adds to the message about saved files that they have placeholders, if they do. That comes first,
+/// because the message may end with a command.
 pub(crate) fn with_caution(message: String, written: &[OutgoingFile], locale: &Locale) -> String {
-    if written.iter().any(OutgoingFile::has_copies) {
-        format!("{} {message}", locale.text("save-copied"))
-    } else if written.iter().any(OutgoingFile::has_placeholders) {
+    if written.iter().any(OutgoingFile::has_placeholders) {
         format!("{} {message}", locale.text("save-withheld"))
     } else {
         message
@@ -165,7 +169,7 @@ pub(crate) fn save_as_new(ui: &mut Ui, files: &Files) -> Result<String, String> 
         return Err(ui.locale.text("files-no-session"));
     };
     let folder = computer.destination.name(locale).ok_or_else(|| locale.text("save-nowhere"))?;
-    let filter = SecretFilter::new(origin, active.session.cluster());
+    let check = FileCheck::new(origin, &active.session);
 
     let mut written = Vec::new();
     for (path, content) in files {
@@ -175,8 +179,13 @@ pub(crate) fn save_as_new(ui: &mut Ui, files: &Files) -> Result<String, String> 
         let free = computer.destination.free_path(path).ok_or_else(|| {
             locale.sentence("save-only-new", &[("path", path), ("folder", &folder)])
         })?;
-        written.push(computer.destination.write(&free, content, &filter)?);
+        let file = computer.destination.home_file(path, &free, content)?;
+        let file = check
+            .home_file(&file, Consent::NotGiven)
+            .ok_or_else(|| locale.sentence("save-private-unasked", &[("path", path)]))?;
+        computer.destination.write(&file)?;
         computer.note_saved(path, content);
+        written.push(file);
     }
 
     let names = Vec::from_iter(written.iter().map(|file| file.path().to_owned()));
@@ -387,29 +396,37 @@ fn try_save(
         Destination::Folder(it) => (it.folder.name().to_owned(), it.changed_meanwhile(&files)?),
     };
 
-    let ask = |id, names: &[String], yes| {
-        Outcome::Ask(Question::new(
-            locale.text("save-title"),
-            about(locale, id, names, &folder),
-            vec![locale.text("save-no"), locale.text(yes)],
-        ))
-    };
-    match stage {
-        Stage::New if !changed.is_empty() => {
-            return Ok(ask("save-changed", &changed, "save-replace"));
-        }
-        Stage::New if !has_typed_save(&active.session) => {
-            return Ok(ask("save-question", &names, "save-yes"));
-        }
-        Stage::New | Stage::Answered(Some(YES)) => {}
+    let consent = match stage {
+        Stage::New => Consent::NotGiven,
+        Stage::Answered(Some(YES)) => Consent::Given,
         Stage::Answered(_) | Stage::Downloading => return Err(locale.text("save-cancelled")),
+    };
+    let check = FileCheck::new(origin.as_ref().expect("a session is open"), &active.session);
+    let (mut written, mut private) = (Vec::new(), Vec::new());
+    for (path, content) in &files {
+        match check.home_file(&computer.destination.home_file(path, path, content)?, consent) {
+            Some(file) => written.push(file),
+            None => private.push(path.clone()),
+        }
     }
 
-    let filter =
-        SecretFilter::new(origin.as_ref().expect("a session is open"), active.session.cluster());
-    let mut written = Vec::new();
-    for (path, content) in &files {
-        written.push(computer.destination.write(path, content, &filter)?);
+    // One answer covers all that there is to ask.
+    let mut questions = Vec::new();
+    for (id, names) in [("save-changed", &changed), ("save-private", &private)] {
+        questions.extend((!names.is_empty()).then(|| about(locale, id, names, &folder)));
+    }
+    if questions.is_empty() && !has_typed_save(&active.session) {
+        questions.push(about(locale, "save-question", &names, &folder));
+    }
+    if consent == Consent::NotGiven && !questions.is_empty() {
+        let yes = if changed.is_empty() { "save-yes" } else { "save-replace" };
+        let options = vec![locale.text("save-no"), locale.text(yes)];
+        let question = Question::new(locale.text("save-title"), questions.join(" "), options);
+        return Ok(Outcome::Ask(question));
+    }
+
+    for (file, (path, content)) in written.iter().zip(&files) {
+        computer.destination.write(file)?;
         computer.note_saved(path, content);
     }
 

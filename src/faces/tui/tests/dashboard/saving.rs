@@ -1,9 +1,8 @@
 //! Saved actions give the same outcome when they run as an experiment.
 
-use podlab_app::lab::saving::Saved;
 use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
-use podlab_lab::Programme;
+use podlab_lab::{Programme, saved_steps};
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::{Run, load};
 use podlab_session::Cluster;
@@ -46,7 +45,7 @@ fn check(session: &Session, workload: &str) {
     user.pass(60);
 
     let active = user.app.ui.active.as_ref().unwrap();
-    let text = Saved::Steps.text(active, "saved.yaml", &user.app.ui.locale).unwrap().unwrap();
+    let text = saved_steps::write(&active.session, "saved").unwrap();
     let mut run = Run::open(load("saved.yaml", &text).unwrap().into(), 1).unwrap();
     let mut programme = Programme::of(run.lesson(), run.cluster());
     while !programme.is_over() {

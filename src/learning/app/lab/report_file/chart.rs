@@ -1,11 +1,13 @@
 //! A chart as a grid of HTML, with a column for each of its cells.
 
-use crate::handout::html::escaped;
+use super::safe_text;
 use crate::lab::time_chart::{Label, TimeChart};
 use crate::locale::Locale;
+use crate::outgoing::PrivateValues;
 use crate::text::width;
 
-pub(super) fn html(chart: &TimeChart, locale: &Locale) -> String {
+pub(super) fn html(chart: &TimeChart, locale: &Locale, private: &PrivateValues) -> String {
+    let escaped = |text: &str| safe_text(private, text);
     let label = |tag, Label { cell, text }: &Label| {
         format!("<{tag} style=\"--at:{cell}\">{}</{tag}>", escaped(text))
     };

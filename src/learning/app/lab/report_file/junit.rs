@@ -3,11 +3,11 @@
 use podlab_engine::SortedSet;
 use podlab_lab::{RunStatus, RunVerdict};
 
-use super::MARK;
-use crate::handout::html;
+use super::{MARK, safe_text};
 use crate::lab::results::CaseText;
 use crate::lab::standing;
 use crate::locale::Locale;
+use crate::outgoing::PrivateValues;
 
 struct Case {
     name: String,
@@ -16,7 +16,7 @@ struct Case {
 }
 
 #[must_use]
-pub fn of(locale: &Locale, verdict: &RunVerdict<'_>) -> String {
+pub fn of(locale: &Locale, private: &PrivateValues, verdict: &RunVerdict<'_>) -> String {
     let played = verdict.played;
     let mut cases = Vec::new();
     for case in &verdict.cases {
@@ -33,17 +33,24 @@ pub fn of(locale: &Locale, verdict: &RunVerdict<'_>) -> String {
             detail,
         });
     }
-    document(played.scenario.name(), cases)
+    document(private, played.scenario.name(), cases)
 }
 
 /// Returns the report of a run that ended with an error instead of a result.
 #[must_use]
-pub fn of_error(locale: &Locale, suite: &str, error: &str) -> String {
+pub fn of_error(locale: &Locale, private: &PrivateValues, suite: &str, error: &str) -> String {
     let name = locale.text("experiment-whole-run");
-    document(suite, vec![Case { name, status: RunStatus::Invalid, detail: error.to_owned() }])
+    document(
+        private,
+        suite,
+        vec![Case { name, status: RunStatus::Invalid, detail: error.to_owned() }],
+    )
 }
 
-fn document(suite: &str, cases: Vec<Case>) -> String {
+fn document(private: &PrivateValues, suite: &str, cases: Vec<Case>) -> String {
+    // XML forbids two more characters than HTML.
+    let escaped =
+        |text: &str| safe_text(private, text).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}");
     let suite = escaped(suite);
     let [failures, errors] = [RunStatus::Failed, RunStatus::Invalid]
         .map(|status| cases.iter().filter(|it| it.status == status).count());
@@ -77,9 +84,4 @@ fn unique(name: &str, taken: &mut SortedSet<String>) -> String {
         candidate = format!("{name} ({number})");
     }
     candidate
-}
-
-/// XML forbids two more characters than HTML.
-fn escaped(text: &str) -> String {
-    html::escaped(text).replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}")
 }

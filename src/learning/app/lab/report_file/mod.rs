@@ -20,9 +20,10 @@ use super::sections::{self, Entry, Happening, Section};
 use super::table::Table;
 use super::time_chart::{Frame, Mark, TimeChart};
 use super::variants::Rows;
-use super::{assumptions, closing, headline, overview, results, variants, words};
-use crate::lab::verdict;
+use super::{assumptions, closing, headline, overview, results, variants, verdict, words};
+use crate::handout::html::escaped;
 use crate::locale::{Locale, LocaleExt};
+use crate::outgoing::PrivateValues;
 use crate::symbols::Meaning;
 
 /// The second line of both kinds of file. Only a file that has it is ever replaced.
@@ -30,16 +31,23 @@ pub const MARK: &str = "<!-- podlab report -->";
 /// A page has room for finer cells than a terminal.
 const CHART_COLUMNS: usize = 150;
 
+/// Returns a text as it goes into either kind of file: without private values, and escaped.
+fn safe_text(private: &PrivateValues, text: &str) -> String {
+    escaped(&private.hide(text))
+}
+
 /// `start` is the cluster before the timeline. It has the order of the printed report.
 #[must_use]
 pub fn of_experiment<'l>(
     locale: &'l Locale,
+    private: &'l PrivateValues,
     played: &Programme,
     start: &Cluster,
     compared: Option<&Variants>,
 ) -> Page<'l> {
     let mut page = Page::new(
         locale,
+        private,
         locale.read(&played.scenario.spec().title),
         verdict::conclusion(locale, &RunVerdict::of(played, compared)),
     );
@@ -110,9 +118,9 @@ fn write_variants(played: &Programme, all: &Variants, page: &mut Page<'_>) {
 
 /// Returns the page of a run that ended with an error instead of a result.
 #[must_use]
-pub fn of_error(locale: &Locale, title: &str, error: &str) -> String {
+pub fn of_error(locale: &Locale, private: &PrivateValues, title: &str, error: &str) -> String {
     let verdict = Sentence::new(locale.text("report-error"), Meaning::Bad);
-    let mut page = Page::new(locale, title, Some(verdict));
+    let mut page = Page::new(locale, private, title, Some(verdict));
     page.code(&[error.to_owned()]);
     page.into_document()
 }
@@ -141,13 +149,14 @@ fn write_section(section: &Section<'_>, played: &Programme, page: &mut Page<'_>)
 #[must_use]
 pub fn of_failure<'l>(
     locale: &'l Locale,
+    private: &'l PrivateValues,
     plan: &Plan,
     account: &Account,
     recording: &Recording,
     compared: &Chart,
 ) -> Page<'l> {
     let (report, zero) = (Report::new(locale, Some(plan), account), account.began_at);
-    let mut page = Page::new(locale, words::title(locale, &plan.failure), None);
+    let mut page = Page::new(locale, private, words::title(locale, &plan.failure), None);
     page.paragraphs(&headline::of(locale, Some(plan), account, recording));
     page.code(&Vec::from_iter(plan.causes().iter().map(|it| recording.secrets.hide(it))));
     page.sentences(report.earlier.map(|it| Sentence::new(it, Meaning::Muted)).as_slice());

@@ -1,14 +1,15 @@
-//! Writes the HTML of a report. Every text goes through `escaped`, and the page has no script.
+//! Writes the HTML of a report. Every text goes through [`safe_text`], and the page has no script.
 
 use podlab_engine::SimTime;
 
-use super::{MARK, chart};
+use super::{MARK, chart, safe_text};
 use crate::handout::html::escaped;
 use crate::lab::report::Sentence;
 use crate::lab::sections::Happening;
 use crate::lab::table::Table;
 use crate::lab::time_chart::TimeChart;
 use crate::locale::{Locale, minutes_and_seconds};
+use crate::outgoing::PrivateValues;
 use crate::symbols::Meaning;
 
 /// All its rules are for the class `results`, so another page can have them too.
@@ -17,6 +18,7 @@ const PAGE_STYLE: &str = include_str!("../../../../../assets/report/page.css");
 
 pub struct Page<'l> {
     pub(super) locale: &'l Locale,
+    private: &'l PrivateValues,
     title: String,
     verdict: Option<Sentence>,
     body: String,
@@ -24,8 +26,13 @@ pub struct Page<'l> {
 
 impl<'l> Page<'l> {
     #[must_use]
-    pub fn new(locale: &'l Locale, title: &str, verdict: Option<Sentence>) -> Self {
-        Self { locale, title: title.to_owned(), verdict, body: String::new() }
+    pub fn new(
+        locale: &'l Locale,
+        private: &'l PrivateValues,
+        title: &str,
+        verdict: Option<Sentence>,
+    ) -> Self {
+        Self { locale, private, title: title.to_owned(), verdict, body: String::new() }
     }
 
     #[must_use]
@@ -34,32 +41,34 @@ impl<'l> Page<'l> {
     }
 
     pub(super) fn heading(&mut self, text: &str) {
-        self.body += &format!("<h2>{}</h2>\n", escaped(text));
+        self.body += &format!("<h2>{}</h2>\n", safe_text(self.private, text));
     }
 
     pub fn sentences(&mut self, sentences: &[Sentence]) {
-        self.body.extend(sentences.iter().map(|it| element("p", it) + "\n"));
+        self.body.extend(sentences.iter().map(|it| element(self.private, "p", it) + "\n"));
     }
 
     pub(super) fn subheading(&mut self, text: &str) {
-        self.body += &format!("<h3>{}</h3>\n", escaped(text));
+        self.body += &format!("<h3>{}</h3>\n", safe_text(self.private, text));
     }
 
     pub(super) fn paragraphs(&mut self, paragraphs: &[Vec<Sentence>]) {
         for sentences in paragraphs {
-            let spans = Vec::from_iter(sentences.iter().map(|sentence| element("span", sentence)));
+            let spans = Vec::from_iter(
+                sentences.iter().map(|sentence| element(self.private, "span", sentence)),
+            );
             self.body += &format!("<p class=\"headline\">{}</p>\n", spans.join(" "));
         }
     }
 
     pub(super) fn code(&mut self, lines: &[String]) {
         if !lines.is_empty() {
-            self.body += &format!("<pre>{}</pre>\n", escaped(&lines.join("\n")));
+            self.body += &format!("<pre>{}</pre>\n", safe_text(self.private, &lines.join("\n")));
         }
     }
 
     pub(super) fn chart(&mut self, chart: Option<TimeChart>) {
-        self.body.extend(chart.map(|it| chart::html(&it, self.locale)));
+        self.body.extend(chart.map(|it| chart::html(&it, self.locale, self.private)));
     }
 
     pub fn table(&mut self, table: &Table) {
@@ -68,7 +77,7 @@ impl<'l> Page<'l> {
             self.body += &if heading.is_empty() {
                 "<td></td>".to_owned()
             } else {
-                format!("<th>{}</th>", escaped(heading))
+                format!("<th>{}</th>", safe_text(self.private, heading))
             };
         }
         self.body += "</tr></thead>\n";
@@ -77,9 +86,9 @@ impl<'l> Page<'l> {
                 [only] => format!(
                     "<td class=\"group\" colspan=\"{}\">{}</td>",
                     table.headings.len(),
-                    escaped(&only.text)
+                    safe_text(self.private, &only.text)
                 ),
-                _ => row.iter().map(|it| element("td", it)).collect(),
+                _ => row.iter().map(|it| element(self.private, "td", it)).collect(),
             };
             self.body += &format!("<tr>{cells}</tr>\n");
         }
@@ -102,7 +111,7 @@ impl<'l> Page<'l> {
                         [&line.what.text].into_iter().chain(&line.repeats).map(String::as_str),
                     )
                     .join(" ");
-                    self.body += &format!("<b>{}</b>", escaped(&line.who));
+                    self.body += &format!("<b>{}</b>", safe_text(self.private, &line.who));
                     self.sentences(&[Sentence::new(text, line.what.meaning)]);
                 }
                 Happening::Command { run, .. } => {
@@ -134,7 +143,7 @@ impl<'l> Page<'l> {
     /// Without its title, for a page that has [`STYLE`].
     #[must_use]
     pub fn into_fragment(self) -> String {
-        let verdict = String::from_iter(self.verdict.map(|it| element("p", &it)));
+        let verdict = String::from_iter(self.verdict.map(|it| element(self.private, "p", &it)));
         format!("<div class=\"results\">{verdict}{}</div>\n", self.body)
     }
 
@@ -150,8 +159,9 @@ impl<'l> Page<'l> {
     }
 
     pub(super) fn into_document(self) -> String {
-        let (title, language) = (escaped(&self.title), self.locale.language().tag());
-        let verdict = String::from_iter(self.verdict.map(|it| element("p", &it)));
+        let (title, language) =
+            (safe_text(self.private, &self.title), self.locale.language().tag());
+        let verdict = String::from_iter(self.verdict.map(|it| element(self.private, "p", &it)));
         format!(
             r#"<!doctype html>
 {MARK}
@@ -168,7 +178,7 @@ impl<'l> Page<'l> {
 }
 
 /// What stands between backticks is set as code.
-fn element(tag: &str, sentence: &Sentence) -> String {
+fn element(private: &PrivateValues, tag: &str, sentence: &Sentence) -> String {
     let class = match sentence.meaning {
         Meaning::Good => "good",
         Meaning::Warning | Meaning::Busy => "warning",
@@ -176,7 +186,8 @@ fn element(tag: &str, sentence: &Sentence) -> String {
         Meaning::Muted => "muted",
         _ => "text",
     };
-    let parts = sentence.text.split('`').map(escaped).enumerate();
+    let text = private.hide(&sentence.text);
+    let parts = text.split('`').map(escaped).enumerate();
     let html = String::from_iter(
         parts.map(|(index, it)| if index % 2 == 1 { format!("<code>{it}</code>") } else { it }),
     );
