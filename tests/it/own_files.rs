@@ -184,13 +184,13 @@ fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
         .types("quit\r")
         .ends();
 
-    let (_, printed) = podlab(data.path(), "report");
+    let (_, printed) = podlab(data.path(), "report --keep-values");
 
     let report = read(data.path(), "podlab-report.jsonl");
     let is_packed =
         |(name, text)| report.contains(copy_of(name, text)["writeFile"]["bytes"].as_str().unwrap());
     assert_eq!(files.map(is_packed), [false, true, true, true]);
-    assert!(printed.contains(":\n  copied\n  extended\n  map.yaml\n"), "{printed}");
+    assert_eq!(files.map(|(name, _)| printed.contains(name)), [false, true, true, true]);
     Terminal::start(data.path(), "replay podlab-report.jsonl")
         .sees("This replay")
         .types("k\x1bOS") // A letter leads to the shell, and F4 enlarges it.

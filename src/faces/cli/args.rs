@@ -94,6 +94,8 @@ pub struct Web {
     /// Write the web app to this folder, for any static file server, instead of serving it.
     #[arg(long, value_name = "FOLDER", conflicts_with = "listen")]
     pub export: Option<PathBuf>,
+    #[command(flatten)]
+    pub sharing: crate::sharing::SharingOptions,
     /// Print the address without opening a browser.
     #[arg(long)]
     pub no_open: bool,

@@ -13,6 +13,7 @@ use podlab_session::attempt::Attempt;
 
 use super::attempt_folder::AttemptFolder;
 use super::failure::{Failure, warn};
+use super::sharing::SharingOptions;
 use super::{attempt_file, environment, sources};
 
 /// The lessons in which the shop grows, from the last to the first.
@@ -34,6 +35,8 @@ pub(crate) struct Export {
     /// shop from chapter 1].
     #[arg(long, value_name = "LESSON|FILE")]
     from: Option<String>,
+    #[command(flatten)]
+    sharing: SharingOptions,
 }
 
 pub(super) fn export(
@@ -52,6 +55,7 @@ pub(super) fn export(
         Some(attempt) => (attempt, "export-written"),
         None => (Attempt::new(sources::scenario(SHOP_LESSONS[0])?, 1), "export-written-unplayed"),
     };
+    args.sharing.check_scenario(&attempt.scenario)?;
     let session = attempt.replay().map_err(Failure::input)?.without_checkpoints().finish();
     let lesson = session.scenario().name();
     let application = Application::of(session.cluster(), session.lesson())

@@ -84,6 +84,7 @@ mod scenario_files;
 pub mod serve;
 pub mod sh;
 mod sh_in_lesson;
+pub mod sharing;
 pub mod shot;
 mod signals;
 pub mod sources;

@@ -1,14 +1,15 @@
 //! `podlab report`: an attempt for a bug report.
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use podlab_engine::SortedSet;
+use podlab_app::outgoing::Disclosure;
 use podlab_session::attempt::{Attempt, own_files};
 
 use super::attempt_folder::AttemptFolder;
 use super::failure::Failure;
-use super::report_process::find_reads;
+use super::report_process::{Findings, replay};
+use super::sharing::SharingOptions;
 use super::{attempt_file, files};
 
 const DEFAULT_OUTPUT: &str = "podlab-report.jsonl";
@@ -21,6 +22,8 @@ pub struct Report {
     /// The file to write. A number is added to the default name if that report already exists.
     #[arg(short, long, value_name = "FILE", value_parser = super::value_parsers::output_file(), default_value = DEFAULT_OUTPUT)]
     pub output: PathBuf,
+    #[command(flatten)]
+    pub sharing: SharingOptions,
 }
 
 /// Which of the learner's own files keep their content in a report.
@@ -31,18 +34,19 @@ pub(super) enum Packed {
     All,
 }
 
-/// What a report holds of the learner's own files.
-#[derive(Default)]
-struct Contents {
-    packed: SortedSet<String>,
-    has_emptied_files: bool,
-    has_replay_failed: bool,
-}
-
 pub(super) fn report(args: &Report, packed: Packed, out: &mut dyn Write) -> Result<u8, Failure> {
     let source = attempt_file::locate(args.attempt.as_deref(), AttemptFolder::path_to_report)?;
     let mut attempt = attempt_file::parse(&source)?;
-    let contents = empty_unread_files(&mut attempt, packed)?;
+    args.sharing.check_scenario(&attempt.scenario)?;
+
+    let needs_replay = packed == Packed::ThoseRead && attempt.inputs().next().is_some();
+    let findings = needs_replay.then(|| replay(&attempt)).transpose()?;
+    let has_emptied_files =
+        findings.as_ref().is_some_and(|it| empty_unread_files(&mut attempt, it));
+    let has_replay_failed = findings.as_ref().is_some_and(|findings| !findings.is_complete);
+
+    let mut disclosure = Disclosure::of_attempt(&attempt);
+    disclosure.secrets.extend(findings.into_iter().flat_map(|findings| findings.secrets));
     let name = attempt.scenario.name().escape_debug();
     let summary =
         format!("{name}, seed {}, {}s", attempt.header.seed, attempt.duration().as_secs());
@@ -60,61 +64,38 @@ pub(super) fn report(args: &Report, packed: Packed, out: &mut dyn Write) -> Resu
             "{path} is the attempt itself; choose another name with -o"
         )));
     }
+    args.sharing.ask(&disclosure, out)?;
     files::write_shared(&output, &text)?;
 
     writeln!(out, "{path}: {summary}")?;
-    contents.describe(out)?;
+    writeln!(
+        out,
+        "It contains the scenario and everything that you typed, applied or downloaded in it."
+    )?;
+    if has_emptied_files {
+        writeln!(out, "For files that no command read, it contains only the names.")?;
+    }
+    if has_emptied_files && has_replay_failed {
+        writeln!(
+            out,
+            "The replay crashed or timed out, so files that were read after that point are empty."
+        )?;
+    }
     writeln!(out, "Attach it to your bug report. To preview it, run `podlab replay {path}`.")?;
     Ok(0)
 }
 
 /// The names stay, since `ls`, patterns and the Tab key have to find the same files in a replay.
-fn empty_unread_files(attempt: &mut Attempt, packed: Packed) -> io::Result<Contents> {
-    let needs_replay = packed == Packed::ThoseRead && own_files(attempt).next().is_some();
-    let reads = needs_replay.then(|| find_reads(attempt)).transpose()?;
-
-    let has_replay_failed = reads.as_ref().is_some_and(|reads| !reads.is_complete);
-    let mut contents = Contents { has_replay_failed, ..Contents::default() };
+/// Returns whether there were any.
+fn empty_unread_files(attempt: &mut Attempt, findings: &Findings) -> bool {
+    let mut has_emptied = false;
     for (position, file) in own_files(attempt).enumerate() {
-        if reads.as_ref().is_none_or(|reads| reads.versions.contains(&position)) {
-            contents.packed.insert(file.path.to_owned());
-        } else {
+        if !findings.versions_read.contains(&position) {
             file.content.clear();
-            contents.has_emptied_files = true;
+            has_emptied = true;
         }
     }
-    Ok(contents)
-}
-
-impl Contents {
-    fn describe(&self, out: &mut dyn Write) -> io::Result<()> {
-        writeln!(
-            out,
-            "It contains the scenario and everything that you typed, applied or downloaded in it."
-        )?;
-        if !self.packed.is_empty() {
-            writeln!(
-                out,
-                "It also contains these files of yours. Check them for secrets before you share \
-                 it:"
-            )?;
-        }
-        for path in &self.packed {
-            writeln!(out, "  {path}")?;
-        }
-
-        if self.has_emptied_files {
-            writeln!(out, "For files that no command read, it contains only the names.")?;
-        }
-        if self.has_replay_failed {
-            writeln!(
-                out,
-                "The replay crashed or timed out, so files that were read after that point are \
-                 empty."
-            )?;
-        }
-        Ok(())
-    }
+    has_emptied
 }
 
 fn is_same_file(one: &Path, other: &Path) -> bool {

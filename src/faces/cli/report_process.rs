@@ -1,11 +1,12 @@
-//! Finds which of the learner's own files an attempt reads. It is replayed in a process of its own,
-//! since an attempt that is reported may well crash or hang.
+//! Finds which of the learner's own files an attempt reads, and which Secrets it makes. It is replayed
+//! in a process of its own, since an attempt that is reported may well crash or hang.
 
 use std::io::{self, Write};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
 use std::time::Duration;
 
+use podlab_app::outgoing::secrets_made_in;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_machine::fs::read_hook;
 use podlab_session::attempt::{Attempt, own_files};
@@ -14,15 +15,20 @@ use super::failure::Failure;
 use super::process_limits::{limit_memory, limit_time};
 
 const TIME_MAX: Duration = Duration::from_secs(120);
+/// Without files the report is whole whatever the replay finds, so one that hangs gets less time.
+const TIME_MAX_WITHOUT_FILES: Duration = Duration::from_secs(20);
+/// Begins a line with the name of a Secret. The other lines are positions of files.
+const SECRET_PREFIX: &str = "secret ";
 
-pub(super) struct Reads {
+pub(super) struct Findings {
     /// Positions among the attempt's [`own_files()`].
-    pub(super) versions: SortedSet<usize>,
+    pub(super) versions_read: SortedSet<usize>,
+    pub(super) secrets: Vec<String>,
     /// Whether the replay has reached the end of the attempt.
     pub(super) is_complete: bool,
 }
 
-pub(super) fn find_reads(attempt: &Attempt) -> io::Result<Reads> {
+pub(super) fn replay(attempt: &Attempt) -> io::Result<Findings> {
     let mut command = Command::new(std::env::current_exe()?);
     command.arg("report-reads").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut child = command.spawn()?;
@@ -32,15 +38,16 @@ pub(super) fn find_reads(attempt: &Attempt) -> io::Result<Reads> {
     let output = child.wait_with_output()?;
 
     let printed = String::from_utf8_lossy(&output.stdout);
-    Ok(Reads {
-        versions: printed.lines().filter_map(|line| line.parse().ok()).collect(),
+    let secrets = printed.lines().filter_map(|line| line.strip_prefix(SECRET_PREFIX));
+    Ok(Findings {
+        secrets: secrets.map(str::to_owned).collect(),
+        versions_read: printed.lines().filter_map(|line| line.parse().ok()).collect(),
         is_complete: sent.is_ok() && output.status.success(),
     })
 }
 
 /// The hidden command `report-reads`. It prints each position at once, so a crash loses none.
 pub(super) fn print_reads() -> Result<u8, Failure> {
-    limit_time(TIME_MAX)?;
     limit_memory();
     let mut attempt =
         Attempt::parse("attempt", &io::read_to_string(io::stdin())?).map_err(Failure::input)?;
@@ -50,6 +57,8 @@ pub(super) fn print_reads() -> Result<u8, Failure> {
     for (position, file) in own_files(&mut attempt).enumerate() {
         unread.entry(file.content.clone()).or_default().push(position);
     }
+    limit_time(if unread.is_empty() { TIME_MAX_WITHOUT_FILES } else { TIME_MAX })?;
+
     let unread = Mutex::new(unread);
     read_hook::set(Box::new(move |content| {
         let positions = unread.lock().expect("nothing panics with the lock").remove(content);
@@ -59,7 +68,9 @@ pub(super) fn print_reads() -> Result<u8, Failure> {
         }
     }));
 
-    let mut replay = attempt.replay().map_err(Failure::input)?.without_checkpoints();
-    while replay.advance() {}
+    let session = attempt.replay().map_err(Failure::input)?.without_checkpoints().finish();
+    for name in secrets_made_in(&session) {
+        writeln!(io::stdout(), "{SECRET_PREFIX}{name}")?;
+    }
     Ok(0)
 }

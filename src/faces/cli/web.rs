@@ -42,8 +42,12 @@ const SUMMARY_ELEMENTS: [&str; 2] =
     ["<meta name=\"description\" content=\"", "<meta property=\"og:description\" content=\""];
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
-    let mut site = site(args.site.clone())?;
     let lessons = programme::lessons(&args.lessons)?;
+    if args.export.is_some() || args.listen.is_some_and(|address| !address.ip().is_loopback()) {
+        args.sharing.check_lessons(&args.lessons, &lessons)?;
+    }
+
+    let mut site = site(args.site.clone())?;
     let course = programme::course(&args.lessons)?;
     let course_text = course.and_then(|it| it.text_for(Reader::Visitor));
     if !lessons.is_empty() && !site.replace(LESSONS_FILE, lessons_file(&lessons, course_text)) {

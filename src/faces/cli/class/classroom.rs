@@ -37,6 +37,7 @@ use super::{old_classes, restart};
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
+use crate::sharing::SharingOptions;
 use crate::{environment, files, programme, sources, threads, web};
 
 const NO_SITE: &str = "\
@@ -74,6 +75,8 @@ pub(crate) struct Classroom {
     pub lessons: Vec<String>,
     #[command(flatten)]
     pub fetch: crate::args::FetchOptions,
+    #[command(flatten)]
+    pub sharing: SharingOptions,
     /// The address to listen on. Use 0.0.0.0 to let other computers join. The default port is 7636.
     #[arg(long, value_name = "ADDRESS[:PORT]", default_value = "127.0.0.1", value_parser = listen_address)]
     pub listen: SocketAddr,
@@ -184,7 +187,7 @@ pub(crate) fn classroom(
         return Ok(0);
     }
 
-    let lessons = programme(&args.lessons)?;
+    let lessons = programme(&args.lessons, args.sharing)?;
     let mut course = Course::of(&args.course, &lessons)?;
     course.texts = programme::course(&args.lessons)?.and_then(ClassCourse::of);
     let site = match web::command_for_missing_site()?.filter(|_| args.site.is_none()) {
@@ -217,7 +220,7 @@ pub(crate) fn classroom(
     Ok(served.map(|()| 0)?)
 }
 
-fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
+fn programme(names: &[String], sharing: SharingOptions) -> Result<Vec<Arc<ClassLesson>>, Failure> {
     let scenarios = match names {
         [] => {
             let all = catalog::all().map_err(Failure::input)?;
@@ -225,6 +228,7 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
         }
         names => programme::lessons(names)?,
     };
+    sharing.check_lessons(names, &scenarios)?;
 
     let texts = scenarios
         .iter()

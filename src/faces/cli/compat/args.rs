@@ -319,6 +319,7 @@ const DEFAULT_KEEP: SimDuration = SimDuration::from_secs(7 * 86_400);
 impl Classroom {
     pub(super) fn to_current(&self) -> classroom::Classroom {
         classroom::Classroom {
+            sharing: crate::sharing::SharingOptions::default(),
             lessons: self.lessons.clone(),
             fetch: self.fetch,
             listen: self.listen,
