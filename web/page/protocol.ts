@@ -732,7 +732,7 @@ export type Request =
   | { type: "addLessons"; course?: string | null; lessons: LessonFile[] }
   | { type: "attemptStored"; lesson: string; text: string }
   | { type: "viewAttempt"; file: string; text: string }
-  | { type: "exportAttempt"; isForLink: boolean }
+  | { type: "exportAttempt"; isAgreed: boolean; isForLink: boolean }
   | { type: "join"; client: number; seat: string }
   | { type: "teach"; client: number; demonstrations: Record<string, string>; last?: string | null; secret: string }
   | { type: "reply" } & Reply
@@ -774,6 +774,7 @@ export type Response = {
   changes: Changes;
   download: string | null;
   error: string | null;
+  exportQuestion: string | null;
   exported: string | null;
   hasUnsavedWork: boolean;
   history: string[];

@@ -3,13 +3,11 @@
 use serde_json::Value;
 
 use podlab_app::state::lesson_list::LessonList;
-use podlab_session::Session;
+use podlab_scenario::Scenario;
 use podlab_session::attempt::{Attempt, scenario_hash};
 
-/// The session's attempt. If it is of a built-in lesson, the header only names that.
-pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
-    let text = session.attempt_text();
-    let scenario = session.scenario();
+/// If the attempt in `text` is of a built-in lesson, its header only names that.
+pub(crate) fn shortened(text: String, scenario: &Scenario, lessons: &LessonList) -> String {
     if !lessons.find(scenario.name()).is_ok_and(|known| known.text == scenario.text) {
         return text;
     }

@@ -45,9 +45,11 @@ pub(crate) enum Request {
         file: String,
         text: String,
     },
-    /// Answer with the open attempt.
+    /// Answer with the open attempt, or with a question if it has private data and the user has not
+    /// agreed yet.
     ExportAttempt {
         is_for_link: bool,
+        is_agreed: bool,
     },
     /// Takes a saved seat of the class that serves the page. `client` is a random number.
     Join {
@@ -186,6 +188,8 @@ pub(crate) struct Response {
     /// Whether the open attempt is somebody else's.
     pub(crate) is_viewing: bool,
     pub(crate) exported: Option<String>,
+    /// What the user has to agree to before the attempt is exported.
+    pub(crate) export_question: Option<String>,
     /// An address that the learner has allowed the page to download.
     pub(crate) download: Option<String>,
     /// What `save` has taken out, in base64, by path.

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
+use podlab_app::outgoing::{self, Consent};
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
@@ -17,9 +18,9 @@ use podlab_engine::SimDuration;
 use podlab_scenario::course::{self, Course, CourseFolder};
 use podlab_scenario::run::Run;
 use podlab_scenario::{Folder, Language, LanguageTag, Size, load, load_stored, own_files};
+use podlab_session::Progress;
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
-use podlab_session::{Progress, Session};
 use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::web::{self, Occasion};
 use podlab_tui::app::{App, Start, computer, demonstration, history, is_only_watched, language};
@@ -162,14 +163,9 @@ impl Runtime {
                 let attempt = link::parse(&file, complete_lines(&text), self.app.lesson_list())?;
                 self.app.load(attempt, Opening::Viewed(None))?;
             }
-            Request::ExportAttempt { is_for_link: false } => {
-                response.exported = self.app.session().map(Session::attempt_text)
-            }
-            Request::ExportAttempt { is_for_link: true } => {
-                response.exported = self
-                    .app
-                    .session()
-                    .map(|session| link::shortened(session, self.app.lesson_list()));
+            Request::ExportAttempt { is_for_link, is_agreed } => {
+                let consent = if is_agreed { Consent::Given } else { Consent::NotGiven };
+                self.export_attempt(is_for_link, consent, response);
             }
             Request::Join { seat, client } => self.join(&seat, client)?,
             Request::Teach { secret, client, demonstrations, last } => {
@@ -206,6 +202,23 @@ impl Runtime {
             }
         }
         Ok(())
+    }
+
+    fn export_attempt(&self, is_for_link: bool, consent: Consent, response: &mut Response) {
+        let Some(session) = self.app.session() else { return };
+        match outgoing::attempt_text(session, consent) {
+            Ok(text) if is_for_link => {
+                let lessons = self.app.lesson_list();
+                response.exported = Some(link::shortened(text, session.scenario(), lessons));
+            }
+            Ok(text) => response.exported = Some(text),
+            Err(disclosure) => {
+                let locale = Locale::new(self.app.language());
+                let (list, question) =
+                    (disclosure.describe(&locale), locale.text("private-question"));
+                response.export_question = Some(format!("{list}\n\n{question}"));
+            }
+        }
     }
 
     fn start(&mut self, stored: Option<&str>, browser_language: &str) -> Result<(), String> {

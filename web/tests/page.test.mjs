@@ -176,6 +176,25 @@ test("work that the browser refuses is shown as not saved until it is stored", (
     await sees("namespace/kept created");
   }));
 
+test("an attempt with a typed Secret becomes a link only once the user agrees", () =>
+  visit({}, async ({ page, url, sees, click }) => {
+    await page.goto(`${url}#pending-cpu`);
+    await sees("step 1 of 2");
+    await page.keyboard.type("kubectl create secret generic login --from-literal=password=hunter2\n");
+    await sees("secret/login created");
+
+    const requestLink = async (answer) => {
+      const question = new Promise((resolve) => page.once("dialog", (dialog) => dialog[answer]().then(() => resolve(dialog.message()))));
+      await click("Menu");
+      await page.getByText("Link to this attempt").click();
+      assert.match(await question, /Secret login/);
+    };
+    await requestLink("dismiss");
+    assert.equal(await page.getByText("#attempt=").count(), 0);
+    await requestLink("accept");
+    await sees("#attempt=");
+  }));
+
 test("an attempt waits at home, and travels as a file and as a link without replacing the reader's own", () =>
   visit({}, async ({ page, url, sees, click, drop, picture }) => {
     await page.goto(`${url}#pending-cpu`);

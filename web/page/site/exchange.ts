@@ -67,13 +67,20 @@ export function exportProgress() {
   download("progress.json", load("progress") ?? "{}");
 }
 
+/** An attempt with private data is exported only once the user has agreed to it. */
+async function requestAttempt(isForLink: boolean) {
+  const response = await ask({ type: "exportAttempt", isForLink, isAgreed: false });
+  if (response.exportQuestion === null || !confirm(response.exportQuestion)) return response;
+  return ask({ type: "exportAttempt", isForLink, isAgreed: true });
+}
+
 export async function exportAttempt() {
-  const { lesson, exported } = await ask({ type: "exportAttempt", isForLink: false });
+  const { lesson, exported } = await requestAttempt(false);
   if (exported !== null) download(`${lesson}.jsonl`, exported);
 }
 
 export async function linkToAttempt() {
-  const { exported } = await ask({ type: "exportAttempt", isForLink: true });
+  const { exported } = await requestAttempt(true);
   const link = exported !== null && (await toLink(exported).catch(tell));
   if (!link) return;
   notice.value = { text: text("linkReady"), link };
