@@ -113,6 +113,8 @@ mod own_files;
 mod ownership;
 /// Inputs on which parsers once panicked, overflowed the stack or took all memory.
 mod parsers;
+/// What leaves the computer.
+mod privacy;
 /// Commands, links and lists in the documentation.
 mod readme;
 /// Scheduling by measured usage.
