@@ -1,7 +1,7 @@
 //! The seven properties that the dashboard must have.
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{Item, Programme, Warning};
+use podlab_lab::{Item, Programme};
 use podlab_model::{Kind, ObjectKey, yaml};
 use podlab_scenario::{Run, load};
 use podlab_session::{Cluster, ComponentName, Session, SignalSender};
