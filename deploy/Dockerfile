@@ -1,5 +1,5 @@
 # The image of `podlab classroom`, from the archive of a release or of packaging/linux:
-#   docker buildx build -f deploy/Dockerfile -t REGISTRY/podlab:0.9.0 FOLDER-WITH-THE-ARCHIVE
+#   docker buildx build -f deploy/Dockerfile -t REGISTRY/podlab:0.10.0 FOLDER-WITH-THE-ARCHIVE
 # The image is for the builder's processor, or for that of --platform; the folder needs the archive of that one.
 
 # Docker and the archives have different names for a processor.

@@ -27,7 +27,7 @@ spec:
         labelSelector: {matchLabels: {app: classroom}}
       containers:
       - name: classroom
-        image: registry.example.com/podlab:0.9.0
+        image: registry.example.com/podlab:0.10.0
         args:
         - classroom
         - --listen=0.0.0.0

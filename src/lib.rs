@@ -51,8 +51,7 @@
 //!
 //! See also `examples/grade.rs` and `examples/break_a_node.rs`.
 //!
-//! Only paths under `podlab::` are stable. They match podlab 0.3 and are listed in `exports.rs`.
-//! Internal crates, such as `podlab-session`, may change in any release.
+//! Only the names that these examples use are stable. Everything else may change in any release.
 //!
 //! # Architecture
 //! A [`cluster::Cluster`] is a value with one clock and one event queue. A run depends only on

@@ -15,8 +15,8 @@ use super::transcript::{Delta, Position, Splice};
 pub const PODLAB_VERSION: &str = env!("CARGO_PKG_VERSION");
 /// What the releases before this one call themselves; up to 0.3 that is 0.1.0. They may join a
 /// class, since its server reads all that they write.
-pub const EARLIER_PODLAB_VERSIONS: [&str; 6] =
-    ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"];
+pub const EARLIER_PODLAB_VERSIONS: [&str; 7] =
+    ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"];
 
 pub const JOIN_PATH: &str = "api/join";
 pub const SEAT_PATH: &str = "api/seat";
