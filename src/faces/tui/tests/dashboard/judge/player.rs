@@ -4,8 +4,10 @@ use podlab_app::action::Action;
 use podlab_app::dashboard::{Command, objects};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::lab::saving::Saved;
+use podlab_app::outgoing::FileCheck;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSessionExt;
+use podlab_app::state::origin::Origin;
 use podlab_app::state::terminals::Terminals;
 use podlab_engine::{Seed, SimDuration, Stream};
 use podlab_model::{Kind, ObjectKey};
@@ -340,7 +342,11 @@ impl Player {
 
     pub(super) fn saved(&self, what: Saved) -> String {
         let ui = &self.user.app.ui;
-        what.text(ui.active.as_ref().unwrap(), "saved.yaml", &ui.locale).unwrap().unwrap()
+        let active = ui.active.as_ref().unwrap();
+        let origin = Origin::of(active.session.scenario());
+        let check = FileCheck::new(&origin, &active.session);
+        let file = what.file(active, &check, "saved.yaml", None, &ui.locale).unwrap().unwrap();
+        String::from_utf8(file.content().to_vec()).unwrap()
     }
 
     pub(super) fn judge(&mut self) {
