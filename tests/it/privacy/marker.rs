@@ -3,7 +3,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::{LESSON, SITE, folder_with, has_marker};
+use podlab_app::outgoing::{Consent, attempt_text};
+
+use super::{LESSON, SITE, folder_with, has_marker, session_of};
 use crate::harness::{Terminal, podlab, slow};
 
 const SAVE: &str = "\x13";
@@ -121,6 +123,11 @@ fn nothing_that_podlab_writes_or_sends_has_the_marker() {
         );
     }
 
+    // The web app makes its links and exported attempts with this function.
+    let session =
+        session_of(podlab::cli::sources::from_file(&folder.join("lesson.yaml")).unwrap(), &[]);
+    assert!(attempt_text(&session, Consent::NotGiven).is_err());
+
     // Only the stored attempt needs the real values, and it stays on the computer.
     let mut written = files_in(folder);
     written.retain(|path| !planted.contains(path) && !path.starts_with(folder.join("attempts")));
@@ -139,6 +146,7 @@ fn nothing_that_podlab_writes_or_sends_has_the_marker() {
     assert!(read("elsewhere/sigterm-1.yaml").contains("--requirepass placeholder-"));
 
     // The search does find what the user agrees to.
+    assert!(has_marker(&attempt_text(&session, Consent::Given).unwrap()));
     assert_eq!(podlab(folder, "report --keep-values").0, 0);
     assert_eq!(podlab(folder, "web lesson.yaml --site site --export public --keep-values").0, 0);
     assert!(has_marker(&read("podlab-report.jsonl")) && has_marker(&read("public/lessons.json")));
