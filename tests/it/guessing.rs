@@ -304,5 +304,8 @@ fn a_terminal_gets_colour_and_progress_but_no_sequence_of_a_scenario() {
     assert!(start("run odd.yaml --until 1s", "").ends().sees("^[[5mOdd").has_colour());
     assert!(start("run nothing", "").ends().has_colour());
     assert!(!start("run odd.yaml --until 1s", "1").ends().sees("^[[5mOdd").has_colour());
-    start("test", "").sees("Scenario ");
+
+    // In an empty folder it tests the built-in scenarios, which takes long enough to show progress.
+    let empty = tempfile::tempdir().unwrap();
+    Terminal::run(command(empty.path(), "test")).sees("Scenario ");
 }

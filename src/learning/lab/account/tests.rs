@@ -223,7 +223,7 @@ fn no_expectation_is_met_because_nothing_has_happened() {
         Replicas { wanted: 2, ready: 2, open_rollouts: 1, ..Replicas::default() },
     );
     blocked.0.set(at(10), web, State::Replicas(stuck));
-    assert_eq!(first_gap(&blocked, act(), none_lost()), None);
+    assert_eq!(first_gap(&blocked, act(), none_lost()), Some(Unmeasured::Blocked));
     assert_eq!(blocked.accounts(&[act()])[0].warning, Some(super::Warning::StuckRollout));
     assert_eq!(first_gap(&blocked, act(), json!({"requestsLost": 0, "recovered": false})), None);
 }
