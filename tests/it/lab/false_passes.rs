@@ -114,6 +114,28 @@ fn a_rollout_that_changes_nothing_is_not_measured() {
 
 #[slow]
 #[test]
+fn a_second_command_does_not_hide_that_the_first_matched_nothing() {
+    let restart = "kubectl rollout restart deploy/web";
+    let cases = [
+        (format!("kubectl delete pod -l app=wbe, {restart}"), false),
+        (format!("kubectl delete pod -l app=wbe && {restart}"), false),
+        (format!("kubectl delete pod wbe; {restart}"), false),
+        (format!("kubectl delete pod -l app=old --ignore-not-found && {restart}"), true),
+        (format!("kubectl get pods -l app=old && {restart}"), true),
+        ("kubectl delete pod -l app=web".to_owned(), true),
+    ];
+    let mut spec = "duration: 130s\n  timeline:".to_owned();
+    for (turn, (lines, _)) in cases.iter().enumerate() {
+        let at = 1 + 20 * turn;
+        spec += &format!("\n  - {{at: {at}s, run: [{lines}], expect: {{requestsLost: 1000}}}}");
+    }
+
+    let is_measured = Vec::from_iter(measured(&experiment(&spec)).iter().map(Value::is_u64));
+    assert_eq!(is_measured, cases.map(|(_, expected)| expected));
+}
+
+#[slow]
+#[test]
 fn another_entry_does_not_hide_that_a_rollout_changed_nothing() {
     let text = for_15_seconds(
         "{at: 1s, run: [kubectl set image deploy/web web=podlab/web], expect: {requestsLost: 0}}, \

@@ -80,7 +80,7 @@ pub(super) fn warning(
 fn no_change(share: &Share<'_>) -> Option<NoChange> {
     let is_calm = share.stops.is_empty()
         && share.spells.iter().all(|spell| spell.ailment == Ailment::Starting);
-    share.act.no_change.filter(|_| is_calm)
+    share.act.no_change.filter(|reason| is_calm || *reason == NoChange::NothingMatched)
 }
 
 /// A failure such as `pending` is meant to block its rollout, so that does not count.

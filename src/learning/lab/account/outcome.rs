@@ -69,7 +69,7 @@ pub enum Unmeasured {
     Unfinished,
     /// A command that should have caused it has failed.
     CommandFailed,
-    /// Its commands succeeded, but matched no object.
+    /// Its commands succeeded, but one of them matched no object.
     NothingMatched,
     /// Its commands succeeded, but their objects were already in the requested state.
     NothingChanged,
