@@ -1,6 +1,6 @@
 //! `podlab report`: an attempt for a bug report.
 
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use podlab_app::outgoing::Disclosure;
@@ -64,6 +64,11 @@ pub(super) fn report(args: &Report, packed: Packed, out: &mut dyn Write) -> Resu
             "{path} is the attempt itself; choose another name with -o"
         )));
     }
+    if !is_default && has_other_content(&output)? {
+        return Err(Failure::input(format!(
+            "{path} exists, and is not a report; choose another name with -o"
+        )));
+    }
     args.sharing.ask(&disclosure, out)?;
     files::write_shared(&output, &text)?;
 
@@ -96,6 +101,10 @@ fn empty_unread_files(attempt: &mut Attempt, findings: &Findings) -> bool {
         }
     }
     has_emptied
+}
+
+fn has_other_content(path: &Path) -> io::Result<bool> {
+    Ok(path.is_file() && path.metadata()?.len() > 0 && !attempt_file::has_header(path)?)
 }
 
 fn is_same_file(one: &Path, other: &Path) -> bool {

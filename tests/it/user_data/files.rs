@@ -24,7 +24,7 @@ fn a_picture_keeps_the_link_and_the_permissions_of_the_file_that_it_replaces() {
 }
 
 #[test]
-fn a_report_replaces_no_other_report_no_attempt_and_no_protected_file() {
+fn a_report_replaces_no_other_report_no_attempt_and_no_file_of_another_kind() {
     let folder = folder_with(LESSON);
     fs::write(folder.path().join("attempt.jsonl"), ATTEMPT).unwrap();
     fs::write(folder.path().join("podlab-report.jsonl"), "yesterday's").unwrap();
@@ -39,10 +39,15 @@ fn a_report_replaces_no_other_report_no_attempt_and_no_protected_file() {
     assert_eq!(podlab(folder.path(), "report attempt.jsonl -o ./attempt.jsonl").0, 2);
     assert_eq!(read(folder.path().join("attempt.jsonl")), ATTEMPT);
 
-    fs::set_permissions(folder.path().join("flag.yaml"), fs::Permissions::from_mode(0o444))
-        .unwrap();
-    assert!(podlab(folder.path(), "report attempt.jsonl -o flag.yaml").1.contains("read-only"));
+    assert_eq!(podlab(folder.path(), "report attempt.jsonl -o flag.yaml").0, 2);
     assert_eq!(read(folder.path().join("flag.yaml")), LESSON);
+
+    let protected = folder.path().join("protected.jsonl");
+    fs::write(&protected, ATTEMPT).unwrap();
+    fs::set_permissions(&protected, fs::Permissions::from_mode(0o444)).unwrap();
+    let (_, printed) = podlab(folder.path(), "report attempt.jsonl -o protected.jsonl");
+    assert!(printed.contains("read-only"), "{printed}");
+    assert_eq!(read(protected), ATTEMPT);
 }
 
 #[test]
