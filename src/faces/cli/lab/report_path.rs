@@ -58,7 +58,7 @@ fn files_at(input: &Path) -> Vec<(String, String)> {
         files.extend(paths.filter_map(|path| Some((read_file(&path).ok()?, path))));
     }
     if (input.is_file() || input.is_dir())
-        && let Ok(repository) = Repository::open(input)
+        && let Ok(repository) = Repository::open_readable(input, None)
     {
         for (name, content) in repository.ways.all.iter().flat_map(|way| way.files()) {
             files.push((content.to_vec(), repository.root.join(name)));

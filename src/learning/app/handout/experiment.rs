@@ -15,9 +15,9 @@ const LINES_FOR_PREDICTION: usize = 3;
 /// `start` is at the learner's arrival.
 pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
     let locale = writer.context.locale;
+    let private = PrivateValues::of_run(start.scenario(), start.cluster());
     if writer.audience == Audience::Teacher {
         let played = Programme::finished(start.clone());
-        let private = PrivateValues::of_run(&played.scenario, start.cluster());
         return report_file::of_experiment(locale, &private, &played, start.cluster(), None)
             .into_fragment();
     }
@@ -29,7 +29,7 @@ pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
         format!(
             "<div class=\"box\"><h3>{}</h3><p>{} {}</p>{}</div>\n",
             results::clock(item),
-            escaped(&results::title(locale, &programme, item)),
+            escaped(&private.hide(&results::title(locale, &programme, item))),
             String::from_iter(target.map(|it| format!("<code>{}</code>", escaped(it)))),
             writer.room("handout-prediction", LINES_FOR_PREDICTION),
         )
