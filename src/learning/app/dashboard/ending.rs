@@ -106,7 +106,8 @@ impl StepResult {
 
         // What a harmless command has achieved is in the checks after it, or else in its output.
         if results.is_empty() {
-            let holds = |row: &&&HistoryRow<'_>| row.item.checked().is_some_and(|own| own.holds);
+            let holds =
+                |row: &&&HistoryRow<'_>| row.item.checked().is_some_and(|own| own.has_passed());
             results.extend(rows.iter().filter(holds).map(|row| row.title(scene)));
         }
         if results.is_empty() {

@@ -410,7 +410,7 @@ impl HistoryRow<'_> {
         }
 
         // The result of a check that fails has its values already.
-        let checked = item.checked().filter(|checked| checked.holds);
+        let checked = item.checked().filter(|checked| checked.has_passed());
         lines.extend(checked.into_iter().flat_map(|checked| checked.values.clone()));
 
         let facts = item.account().filter(|_| item.step().is_none() && item.plan().is_some());

@@ -21,6 +21,14 @@ pub struct Checked {
     pub violations: Vec<Violation>,
 }
 
+impl Checked {
+    /// Whether it holds, and could have failed.
+    #[must_use]
+    pub fn has_passed(&self) -> bool {
+        self.holds && self.doubts.is_empty()
+    }
+}
+
 /// A condition that does not hold, with what was found instead.
 #[derive(Clone, Debug)]
 pub struct Violation {

@@ -273,7 +273,7 @@ impl Texts {
         for row in history.latest_step() {
             let output =
                 Paragraph { is_output: true, ..plain(row.output(scene).join("\n"), Meaning::Text) };
-            let is_minor = row.item.checked().is_some_and(|checked| checked.holds);
+            let is_minor = row.item.checked().is_some_and(|checked| checked.has_passed());
             let result = if is_minor {
                 let text = format!("{} {}", row.label(scene), row.title(scene));
                 Paragraph { symbol: Some(Meaning::Good), ..plain(text, Meaning::Muted) }

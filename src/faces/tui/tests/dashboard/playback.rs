@@ -150,6 +150,26 @@ fn the_ending_compares_the_steps_and_leads_back_to_one() {
 
 #[slow]
 #[test]
+fn a_failed_command_and_a_check_with_a_typo_fail_their_steps() {
+    let text = FILE
+        .replace("get service web", "get service wbe")
+        .replace("{deployment/web: {ready: 1}}", "{deployment/pakcer: absent}");
+    let mut user = watch_text(&text);
+    user.until_paused();
+    user.next_step();
+
+    let screen = user.next_step();
+    let check = screen.lines().find(|line| line.contains("check deployment/pakcer")).unwrap();
+    assert!(!check.contains('✔'), "{screen}");
+
+    user.press("space");
+    let ending = user.scene(Ending::of).unwrap();
+    assert_eq!(Vec::from_iter(ending.steps.iter().map(|step| step.is_met)), [Some(false); 2]);
+    assert!(ending.notes.iter().any(|note| note.text.contains("`packer`")));
+}
+
+#[slow]
+#[test]
 fn nothing_waits_for_a_script_or_in_a_file_without_say() {
     let mut scripted = Learner::of(load("tour.yaml", FILE).unwrap().into(), SMALL);
     let silent =
