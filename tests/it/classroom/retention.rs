@@ -71,6 +71,17 @@ fn a_class_of_an_earlier_release_is_listed_and_outlasts_its_time() {
 
 #[slow]
 #[test]
+fn a_class_that_has_ended_takes_a_new_lesson_only_if_it_is_reopened() {
+    let folder = tempfile::tempdir().unwrap();
+    let code = code_of(folder.path(), &ENDED);
+
+    assert!(Server::refusal(folder.path(), &["worker-dies"]).contains("--class"));
+
+    assert_eq!(code_of(folder.path(), &["worker-dies", "--duration", "1h"]), code);
+}
+
+#[slow]
+#[test]
 fn an_expired_class_is_deleted_by_another_but_not_while_it_is_opened() {
     let folder = tempfile::tempdir().unwrap();
     let options = |name| ["--class", name, "--duration", "0s", "--keep", "3s"];

@@ -343,6 +343,7 @@ async fn open_class(
 
         let mut schedule = restart::schedule(&class, args, now(), &mut remarks);
         if !is_new {
+            restart::check_no_lesson_is_late(&class, &args.class, &events, &schedule, now())?;
             restart::postpone_deletion(&mut schedule, now(), &mut remarks);
         }
         if Arrangements::of(&class).term.is_none() || schedule != Schedule::of(&class) {

@@ -1,6 +1,9 @@
 //! What the command line does to a class that exists already. Whatever it cannot do, it says.
 
+use anyhow::{Result, bail};
+
 use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
 use podlab_classroom::schedule::Schedule;
 
 use super::classroom::Classroom;
@@ -56,6 +59,32 @@ pub(super) fn schedule(
         );
     }
     schedule
+}
+
+/// Nobody can do a lesson that is added after the end, so it would only lower everybody's grade.
+pub(super) fn check_no_lesson_is_late(
+    class: &Class,
+    name: &str,
+    events: &[Event],
+    schedule: &Schedule,
+    now: u64,
+) -> Result<()> {
+    if schedule.ends_at > now {
+        return Ok(());
+    }
+
+    for event in events {
+        if let Event::Lesson(lesson) = event
+            && class.lesson_named(lesson.name()).is_none()
+        {
+            bail!(
+                "class \"{name}\" has ended, and adding {} would lower its grades. Start a new \
+                 class with --class NAME, or reopen this one with a longer --duration",
+                lesson.name()
+            );
+        }
+    }
+    Ok(())
 }
 
 /// Keeps a class that has ended from being deleted just as the teacher opens it.
