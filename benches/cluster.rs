@@ -2,10 +2,12 @@
 //! rewind.
 
 use divan::Bencher;
-use podlab::engine::SimDuration;
-use podlab::scenario::catalog;
-use podlab::session::Session;
-use podlab::session::bench::Bench;
+// It links the simulated programs.
+use podlab as _;
+use podlab_engine::SimDuration;
+use podlab_scenario::catalog;
+use podlab_session::Session;
+use podlab_session::bench::Bench;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

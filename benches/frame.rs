@@ -5,12 +5,15 @@ use std::sync::Arc;
 
 use crossterm::event::{Event, KeyCode, KeyEvent};
 use divan::Bencher;
-use podlab::cli::play::{Options, app};
-use podlab::engine::SimDuration;
-use podlab::scenario::load::load;
-use podlab::scenario::{Scenario, catalog};
-use podlab::tui::app::App;
-use podlab::tui::theme::{Colours, Glyphs, Theme};
+// It links the simulated programs.
+use podlab as _;
+use podlab_app::symbols::Glyphs;
+use podlab_cli::play::{Options, app};
+use podlab_engine::SimDuration;
+use podlab_scenario::load::load;
+use podlab_scenario::{Scenario, catalog};
+use podlab_tui::app::App;
+use podlab_tui::theme::{Colours, Theme};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 

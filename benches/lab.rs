@@ -4,12 +4,13 @@
 use std::sync::Arc;
 
 use divan::Bencher;
-use podlab::scenario::Run;
+// It links the simulated programs.
+use podlab as _;
 use podlab_engine::SimDuration;
 use podlab_lab::variants::Variants;
 use podlab_lab::{Comparison, Programme, Recipe, Series};
 use podlab_scenario::failure::{self, Plan};
-use podlab_scenario::{catalog, run};
+use podlab_scenario::{Run, catalog, run};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
-use podlab::engine::{CauseId, SimTime};
-use podlab::machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig};
+// It links the simulated programs.
+use podlab as _;
+use podlab_engine::{CauseId, SimTime};
+use podlab_machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -5,12 +5,14 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
 use divan::Bencher;
-use podlab::client::Delta;
-use podlab::engine::{CauseId, Seed, SimDuration, SimTime};
-use podlab::model::Object;
-use podlab::model::core::{Node, Service};
-use podlab::model::discovery::EndpointSlice;
-use podlab::network::{ConnectionSource, Network, ProxySpec};
+// It links the simulated programs.
+use podlab as _;
+use podlab_client::Delta;
+use podlab_engine::{CauseId, Seed, SimDuration, SimTime};
+use podlab_model::Object;
+use podlab_model::core::{Node, Service};
+use podlab_model::discovery::EndpointSlice;
+use podlab_network::{ConnectionSource, Network, ProxySpec};
 use serde_json::{Value, json};
 
 const NODES: u32 = 5_000;
@@ -42,7 +44,7 @@ fn apply_object(network: &mut Network, object: impl Into<Object>, at: SimTime) {
 }
 
 fn read<T: serde::de::DeserializeOwned>(value: Value) -> Arc<T> {
-    Arc::new(podlab::model::from_value(value).expect("what is written here can be read"))
+    Arc::new(podlab_model::from_value(value).expect("what is written here can be read"))
 }
 
 fn cluster_ip(service: u32) -> IpAddr {

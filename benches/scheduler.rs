@@ -9,12 +9,14 @@ use std::sync::Arc;
 
 use divan::Bencher;
 use divan::counter::ItemsCount;
-use podlab::engine::{Seed, Stream};
-use podlab::model::core::Node;
-use podlab::model::{Kind, Object, Pod};
-use podlab::scheduler::cycle::Unplaced;
-use podlab::scheduler::framework::{PostFilterOutcome, Profile};
-use podlab::scheduler::{Algorithm, Demands, PodInfo, Snapshot};
+// It links the simulated programs.
+use podlab as _;
+use podlab_engine::{Seed, Stream};
+use podlab_model::core::Node;
+use podlab_model::{Kind, Object, Pod};
+use podlab_scheduler::cycle::Unplaced;
+use podlab_scheduler::framework::{PostFilterOutcome, Profile};
+use podlab_scheduler::{Algorithm, Demands, PodInfo, Snapshot};
 use serde_json::{Value, json};
 
 const NODES: usize = 5_000;
@@ -49,7 +51,7 @@ impl World {
                 "metadata": {"name": name, "labels": {ZONE: format!("zone-{}", number % 3), HOST: name}},
                 "status": {"allocatable": {"cpu": "4", "memory": "32Gi", "pods": "110", "ephemeral-storage": "100Gi"}},
             });
-            if let Ok(node) = podlab::model::from_value::<Node>(node) {
+            if let Ok(node) = podlab_model::from_value::<Node>(node) {
                 snapshot.set_node(Arc::new(node));
             }
         }

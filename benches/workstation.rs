@@ -1,10 +1,12 @@
 //! Benchmarks of the learner's shell: opening a lesson, one pipe, and loops of kubectl calls.
 
 use divan::Bencher;
-use podlab::cluster::workstation::ScriptInput;
-use podlab::cluster::{Cluster, Input};
-use podlab::scenario::catalog;
-use podlab::session::Session;
+// It links the simulated programs.
+use podlab as _;
+use podlab_cluster::workstation::ScriptInput;
+use podlab_cluster::{Cluster, Input};
+use podlab_scenario::catalog;
+use podlab_session::Session;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -1,27 +1,8 @@
 //! podlab: a Kubernetes simulator for the terminal.
 //!
 //! It simulates a whole cluster, from etcd to container processes, in one program with a simulated
-//! clock. This page is a guide to the source code.
+//! clock. The same scenario, seed and inputs always give the same history.
 //!
-//! # The main subjects
-//! Try a subject with `podlab run EXPERIMENT` or `podlab play LESSON`. Paths are relative to `src/`,
-//! `tests/it/` and `docs/how-it-works/`.
-//!
-//! | Subject | Experiment | Lesson | Code | Tests | Page |
-//! |---|---|---|---|---|---|
-//! | Pending Pods | `pending-pod` | `pending-cpu` | `components/scheduler/plugins`, `components/scheduler/failure.rs`; unit tests in `components/scheduler/component/tests.rs` | `lab/catalogue.rs` | `scheduler.md` |
-//! | SIGTERM | `pod-shutdown` | `sigterm` | `components/kubelet/container/kill.rs`, `machine/kernel/signals.rs` | `node/hooks.rs`, `shell/pid_one.rs`, `lab/accounts.rs` | `termination.md` |
-//! | Services | `broken-service` | `service` | `components/controllers/endpointslice`, `components/network/proxy` | `network/services.rs` | `network.md` |
-//! | Volumes | `lost-volume` | `volume` | `components/controllers/volume_binder`, `components/kubelet/volume`, `components/storage` | `volumes/survival.rs`, `volumes/attachments.rs` | `storage.md` |
-//! | Quotas | `full-quota` | `quota` | `api/apiserver/admission/resource_quota.rs` | `controllers/workloads.rs`, `controllers/quotas.rs` | `quotas.md` |
-//! | Master failover | `master-failover` | `ha-masters` | `api/etcd/raft`, `api/client/leader_election.rs` | `ha.rs` | `failover.md` |
-//! | Node failure | `bad-day` | `worker-dies` | `components/controllers/node_lifecycle`, `components/controllers/taint_eviction.rs` | `controllers/node_lifecycle.rs` | |
-//! | Workshops | | | `learning/classroom`, `faces/class_server` | `classroom` | |
-//! | Authoring | | | `learning/scenario` | `authoring` | |
-//!
-//! `tests/it/lab/experiments.rs` runs the experiments, and `tests/it/lessons.rs` solves the lessons.
-//!
-//! # Using the library
 //! Load a [scenario](scenario::Scenario), open a [session](session::Session) with a seed, run
 //! commands, and advance the clock:
 //!
@@ -49,136 +30,219 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! See also `examples/grade.rs` and `examples/break_a_node.rs`.
-//!
-//! Only the names that these examples use are stable. Everything else may change in any release.
-//!
-//! # Architecture
-//! A [`cluster::Cluster`] is a value with one clock and one event queue. A run depends only on
-//! `(scenario, seed, inputs)`, so it can be paused, stepped, rewound and forked.
-//!
-//! - Components never call each other. They write and watch API objects.
-//! - Code below `session` uses no wall clock, threads, environment variables or hash order.
-//! - Only `cli`, `wire` and `class_server` access the terminal, disk or sockets.
-//! - Rendering is read-only: it takes `&Session`.
-//!
-//! ## Data flow
-//! ```text
-//! key │ script │ scenario step │ fault                each an Input, journalled with its time
-//!        └────────► session ────► cluster.step()      one signal at a time
-//!   workstation: terminal ─► bash ─► kubectl
-//!   kubectl ─► apiserver: authenticate · authorise · admit · default · validate
-//!                └─► etcd: propose ─► Raft ─► revision n ─► watch cache ─► fan-out
-//!                      ├─► controllers: informer ─► work queue ─► reconcile ─┐
-//!                      ├─► scheduler: filter ─► score ─► bind ───────────────┤
-//!                      ├─► kubelet: sync Pod ─► machine (processes) ─► status┤
-//!                      ├─► network: endpoints ─► kube-proxy rules            │
-//!                      └────────── all back through the API server ◄─────────┘
-//! ```
-//! Every hop takes simulated time. Every write, signal and exit records its cause.
-//!
-//! ## Input handling
-//! ```text
-//! terminal key                 terminal click                 web app click
-//! cli/event_loop.rs            cli/event_loop.rs              the button's Command
-//!   ▼ App::on                    ▼ App::on                      ▼ web/src/runtime.rs
-//! tui/app/keyboard.rs          tui/app/mouse.rs               tui/app/web/execute.rs
-//!   shell or keymap              the clicked Target             │
-//!   │                            ▼ tui/app/click.rs             │
-//!   └───────────────────────► an Action ◄───────────────────────┘
-//!                                ▼ Screen::update, or tui/app/default_action.rs
-//!                             UiCommands ─► Ui::execute ─► a session Input
-//!
-//! learning/app computes the content ─► Screen::paint draws cells and records Targets
-//!                                   └► Screen::for_page returns web app data
-//! ```
-//!
-//! ## The dashboard
-//! ```text
-//!            ┌─► picture/problem.rs ─► app/dashboard/status ────── Now ──────┐   terminal
-//! cluster ───┤                                                               ├─► web app
-//!    ▲       └─► lab/live ───────────► app/dashboard/history.rs ── History ──┘   plain mode
-//!    └── a script in the journal ◄── LabCommand ◄── an action, a repair or a fix
-//! ```
-//! Paths are relative to `src/learning/`. The front ends only format the status and the history.
-//!
-//! - The status depends on the cluster alone, and knows nothing of the user's actions.
-//! - `LiveRun` is the only recorder of the live cluster, and follows rewinds. If actions overlap, it
-//!   replays the cluster without each one in the background to measure its impact.
-//!
-//! # Layers
-//! Each folder in `src/` is a layer, and depends only on earlier layers in this table. Its
-//! subfolders are crates: for example, `src/base/engine` is `podlab-engine`. `machine` and `cluster`
-//! are single crates.
-//!
-//! | Layer | Crate | Purpose |
-//! |---|---|---|
-//! | `base/`: independent of Kubernetes | [`engine`] | discrete-event engine |
-//! | | `yaml` | kubectl-compatible YAML, re-exported as [`model::yaml`] |
-//! | | `x509` | keys, certificates and signing requests |
-//! | | `gotemplate`, `pflag` | Go's `text/template` and flag parsing |
-//! | | `terminal` | xterm emulator for the workstation |
-//! | | `chrono_tz` | podlab's time zones, for the `cel` dependency |
-//! | `api/` | [`model`] | API objects; the only direct user of the wire types |
-//! | | [`etcd`] | key-value store with Raft replication |
-//! | | [`printers`] | table and `describe` output |
-//! | | [`apiserver`] | Kubernetes API; etcd's only client |
-//! | | [`client`] | informers, work queues, event recording and lease locks |
-//! | `machine/` | [`machine`] | kernel, files, images and container runtime |
-//! | `components/`: API clients | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | Kubernetes components |
-//! | | [`kubectl`] | kubectl commands, as resumable programs |
-//! | | `host` | a node's systemd, journal, apt and kubeadm |
-//! | `guests/`: simulated programs | `shell`, `tools`, `sql`, `web`, `helm`, `kubectl` and others | [`Guest`](machine::guest::Guest) implementations |
-//! | | `all` | the program [`Registry`](machine::guest::Registry), [linked](podlab_guests::link) only by this crate and `web/` |
-//! | `cluster/` | [`cluster`] | composition root: startup, signal delivery, fault injection and the [workstation](cluster::workstation) |
-//! | `learning/` | `explain` | diagnoses for `why` |
-//! | | `picture` | cluster view data |
-//! | | [`scenario`] | loading, linting, grading and testing scenarios |
-//! | | `import` | importing clusters and repositories; exporting the learner's shop |
-//! | | [`session`] | façade for one learner, cluster and journal |
-//! | | `lab` | run recordings, the live history, failure reports and fix comparisons |
-//! | | [`classroom`] | class state, protocol and clients |
-//! | | [`app`](podlab_app) | UI state, actions, keys and content, independent of ratatui |
-//! | `faces/`: front ends | [`tui`] [`wire`] [`class_server`] [`cli`] | screens, Kubernetes API over HTTPS, class server, command line |
-//! | | `fuzz` | randomised app sessions |
-//!
-//! The top-level `web/` folder is another front end, which compiles `tui` to WebAssembly.
-//!
-//! # Adding a feature
-//! Most additions require one new file and one registration, which a test checks.
-//!
-//! | Feature | Write | Register in |
-//! |---|---|---|
-//! | Lesson | `scenarios/NAME.yaml`; check it with `podlab lint` and `podlab test` | `assets/course.yaml`, a task in `assets/cards`, `docs/reference/lessons.md` |
-//! | Experiment | `scenarios/experiments/NAME.yaml`, with `expect` | a snapshot in `tests/it/lab/experiments.rs` |
-//! | Scenario field | a struct field in `learning/scenario/format/` | `docs/reference/scenarios.md` |
-//! | Exam task, question or on-call incident | an entry in `assets/pools/` | |
-//! | Incident application | a file in `assets/incidents/applications/` | `FILES` in `application.rs` |
-//! | Incident mutation | a function in `learning/scenario/incident/` | `Operator`, `assets/incidents/words.yaml` |
-//! | Lab failure | an entry in `assets/failures.yaml` | `tests/it/lab/catalogue.rs`, `docs/reference/failures.md` |
-//! | Reference term | an entry in `assets/reference/` | |
-//! | Image | an entry in `assets/images/`; see `docs/reference/images.md` | |
-//! | Container tool, such as `ls` | a function in `guests/tools/` (or its `filters/`), or a [`Guest`](machine::guest::Guest) if it takes time | `guests/tools/table.rs`, `assets/tools.txt` |
-//! | Server, such as nginx | a [`Guest`](machine::guest::Guest) in `guests/web/` or `guests/apps/` | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/all/lib.rs` |
-//! | kubectl command | a file in `components/kubectl/cmd/` with a flags struct | kubectl's `commands/table.rs`, `assets/kubectl-help.txt` |
-//! | Node tool, such as `systemctl` | a file in `components/host/`; a `Request` in its `link.rs` for cluster operations | `Tool` in `protocol.rs`, `begin_round` in `run.rs`, `guests/admin/lib.rs` |
-//! | Controller | a [`Controller`](client::Controller) in [`controllers`] | [`controllers::all`] |
-//! | Scheduler plugin | a [`Plugin`](scheduler::framework::Plugin) in [`scheduler::plugins`] | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if opt-in |
-//! | API kind | a `Strategy` in `api/apiserver/registry/` | its `mod.rs`; columns in [`printers::table`] |
-//! | `why` diagnosis | a finding in `learning/explain/diagnosis/` | the three files in `assets/locales/why/` |
-//! | Problem in the dashboard's status | a `Problem` in `learning/picture/problem.rs` | `grouping.rs` and `wording.rs` in `learning/app/dashboard/status/`, `assets/locales/status/` |
-//! | Cluster view element | data in `learning/picture/`, text in `learning/app/picture/`, rendering in `faces/tui/matrix/` | `secrecy.rs`, if exams must hide it |
-//! | Screen | content in [`podlab_app::pane`], rendering in [`podlab_tui::screen`] | [`ScreenName`](podlab_app::screen_name::ScreenName), [`podlab_app::keymap`] |
-//! | Key binding | an [`Action`](podlab_app::action::Action), plus a [`UiCommand`](podlab_tui::UiCommand) for effects beyond its screen | [`podlab_app::keymap`], `execute` in `faces/tui/app/ui.rs` |
-//! | Lesson text element, such as a hint | a [`Part`](podlab_app::guidance::story::Part) in `parts` | each front end's `story.rs` |
-//! | Difference from Kubernetes | a row in [`model::fidelity`] | `docs/how-it-works/fidelity.md` |
-
-mod compat;
-mod exports;
-
-pub use exports::*;
+//! `examples/break_a_node.rs` injects a fault, and `examples/grade.rs` grades an attempt. The
+//! `podlab-*` crates below this one are internal, and change in any release.
+#![warn(missing_docs)]
 
 podlab_guests::link!();
+
+/// Simulated time.
+pub mod engine {
+    pub use podlab_engine::SimDuration;
+}
+
+/// The simulated cluster.
+pub mod cluster {
+    /// A view of a session's cluster.
+    #[derive(Clone, Copy)]
+    pub struct Cluster<'a>(pub(crate) &'a podlab_cluster::Cluster);
+
+    impl<'a> Cluster<'a> {
+        /// The exit code and the output of a [command](crate::session::Session::kubectl). `None`
+        /// until it has ended.
+        #[must_use]
+        pub fn outcome_of(self, command: u64) -> Option<(i32, &'a str)> {
+            self.0.outcome_of(command)
+        }
+    }
+}
+
+/// Scenario files, and a learner's progress in one.
+pub mod scenario {
+    use std::sync::Arc;
+
+    pub use podlab_scenario::{Language, LessonAction, LoadError};
+
+    /// A loaded scenario: a cluster, its objects, and the steps of a lesson or a timeline.
+    #[derive(Clone, Debug)]
+    pub struct Scenario(pub(crate) Arc<podlab_scenario::Scenario>);
+
+    /// Parses the YAML of a scenario. `file` is its name in error messages.
+    ///
+    /// # Errors
+    /// The first mistake, with its place in the text.
+    pub fn load(file: &str, text: &str) -> Result<Scenario, LoadError> {
+        Ok(Scenario(Arc::new(podlab_scenario::load(file, text)?)))
+    }
+
+    /// The built-in scenarios.
+    pub mod catalog {
+        use super::{Arc, LoadError, Scenario};
+
+        /// The scenario that `podlab play NAME` opens. `None` if there is none with that name.
+        ///
+        /// # Errors
+        /// When the name is that of an incident that cannot be generated.
+        pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
+            let found = podlab_scenario::catalog::find(name)?;
+            Ok(found.map(|scenario| Arc::new(Scenario(scenario))))
+        }
+    }
+
+    /// A view of a session's progress through the steps of its scenario.
+    #[derive(Clone, Copy)]
+    pub struct Lesson<'a>(pub(crate) &'a podlab_scenario::Lesson);
+
+    impl Lesson<'_> {
+        /// Whether every step is done.
+        #[must_use]
+        pub fn is_solved(self) -> bool {
+            self.0.is_solved()
+        }
+
+        /// Whether the current step has no goal, and so waits for [`LessonAction::Advance`].
+        #[must_use]
+        pub fn awaits_reading(self) -> bool {
+            self.0.awaits_reading()
+        }
+    }
+}
+
+/// Playing a scenario, and grading the result.
+pub mod session {
+    use std::sync::Arc;
+
+    pub use podlab_cluster::{Fault, FaultError};
+    pub use podlab_session::SessionError;
+
+    use crate::cluster::Cluster;
+    use crate::engine::SimDuration;
+    use crate::scenario::{Lesson, LessonAction, Scenario};
+
+    /// A running scenario. Time passes only when a method advances it, and a clone continues with a
+    /// cluster of its own.
+    #[derive(Clone)]
+    pub struct Session(podlab_session::Session);
+
+    impl Session {
+        /// Builds the cluster, applies the scenario's objects and waits until they have settled.
+        ///
+        /// # Errors
+        /// When the cluster cannot be built or rejects an object.
+        pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, SessionError> {
+            podlab_session::Session::open(Arc::clone(&scenario.0), seed).map(Self)
+        }
+
+        /// The cluster at the current instant.
+        #[must_use]
+        pub fn cluster(&self) -> Cluster<'_> {
+            Cluster(self.0.cluster())
+        }
+
+        /// The learner's progress.
+        #[must_use]
+        pub fn lesson(&self) -> Lesson<'_> {
+            Lesson(self.0.lesson())
+        }
+
+        /// Starts kubectl with these arguments, such as `get pods`. Returns the number that
+        /// [`Self::run_until_done`] and [`Cluster::outcome_of`] take.
+        pub fn kubectl(&mut self, line: &str) -> u64 {
+            self.0.kubectl(line)
+        }
+
+        /// Injects a fault, or repairs one.
+        ///
+        /// # Errors
+        /// When the cluster has no such target.
+        pub fn fault(&mut self, fault: Fault) -> Result<(), FaultError> {
+            self.0.fault(fault)
+        }
+
+        /// Acts as the learner, for example to answer a question.
+        pub fn perform(&mut self, action: LessonAction) {
+            self.0.perform(action);
+        }
+
+        /// Advances the simulated clock.
+        pub fn run_for(&mut self, span: SimDuration) {
+            self.0.run_for(span);
+        }
+
+        /// Advances the clock until a command ends or `limit` has passed. Returns whether it ended.
+        pub fn run_until_done(&mut self, command: u64, limit: SimDuration) -> bool {
+            self.0.run_until_done(command, limit)
+        }
+
+        /// The scenario, the seed and the inputs so far, as [`attempt::Attempt::parse`] reads them.
+        #[must_use]
+        pub fn attempt_text(&self) -> String {
+            self.0.attempt_text()
+        }
+    }
+
+    /// Saved sessions.
+    pub mod attempt {
+        /// All that is needed to replay a session.
+        pub struct Attempt(pub(super) podlab_session::attempt::Attempt);
+
+        impl Attempt {
+            /// Parses an attempt of this release or an earlier one.
+            ///
+            /// # Errors
+            /// A message that begins with `file` and the line.
+            pub fn parse(file: &str, text: &str) -> Result<Self, String> {
+                podlab_session::attempt::Attempt::parse(file, text).map(Self)
+            }
+        }
+    }
+
+    /// The result of an attempt, as `podlab grade` reports it.
+    pub mod grade {
+        pub use podlab_session::grade::{GoalGrade, GoalResult};
+
+        use super::SessionError;
+        use super::attempt::Attempt;
+        use crate::scenario::Language;
+
+        /// What a replay of an attempt has found.
+        #[derive(Clone, Debug, PartialEq)]
+        #[non_exhaustive]
+        pub struct Grade {
+            /// Whether the learner solved the scenario.
+            pub solved: bool,
+            /// The points earned.
+            pub points: u32,
+            /// The points available.
+            pub points_max: u32,
+            /// The result of each goal, in order.
+            pub goals: Vec<GoalGrade>,
+            /// What to know before trusting the grade, such as a replay that differs from the record.
+            pub notes: Vec<String>,
+            /// Why there is no grade, as for an exam whose answers were withheld.
+            pub error: Option<String>,
+        }
+
+        impl Grade {
+            /// Replays an attempt. The titles of its goals are in `language`.
+            ///
+            /// # Errors
+            /// When the scenario's cluster cannot be built.
+            pub fn of(attempt: Attempt, language: Language) -> Result<Self, SessionError> {
+                let podlab_session::grade::Grade {
+                    solved,
+                    points,
+                    points_max,
+                    goals,
+                    notes,
+                    error,
+                    ..
+                } = podlab_session::grade::Grade::of(attempt.0, language)?;
+                Ok(Self { solved, points, points_max, goals, notes, error })
+            }
+        }
+    }
+}
 
 /// Cargo only compiles examples. This runs them too, as modules, which need no program of their own.
 #[cfg(doctest)]

@@ -3,6 +3,9 @@
 use std::io;
 use std::process::ExitCode;
 
+// It links the simulated programs.
+use podlab as _;
+
 /// Clusters are made of millions of small objects.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -16,6 +19,6 @@ fn main() -> io::Result<ExitCode> {
 }
 
 fn run() -> ExitCode {
-    podlab::cli::panic_hook::install();
+    podlab_cli::panic_hook::install();
     ExitCode::from(podlab_cli::main_of_process())
 }

@@ -276,7 +276,6 @@ prompt-unaided = This step suggests no commands. Type them yourself, or type hin
 prompt-none-left = No more suggested commands. The rest of the task is up to you.
 prompt-none-left-go-on = No more suggested commands. Press enter for the next step.
 editor-leave = Not saved yet. enter saves, n discards, esc returns
-editor-title = kubectl edit
 picture-control-plane = control plane
 picture-controllers = controllers
 picture-scheduler = scheduler
@@ -961,7 +960,6 @@ prompt-endless = running until ctrl-c; your next command gets another tab
 prompt-grace = waiting up to { $seconds }s for the Pod to stop; ctrl-c stops waiting
 prompt-queued = (next command queued)
 prompt-hidden = (empty columns hidden: { $columns })
-prompt-undone = (undone by a rewind)
 prompt-matches = { $count ->
     [0] The last output does not contain this text.
     [1] One line of the last output contains this text.
@@ -1526,14 +1524,6 @@ plain-wrong = Not quite. The answer is: { $answer }
 plain-answer = The answer is: { $answer }
 plain-goal = Goal: { $title }
 plain-next = Continue
-page-home = { $device ->
-    [touch] Tap a lesson to start it.
-   *[other] Choose a lesson to start it.
-}
-page-lesson = { $device ->
-    [touch] Tap a command to run it, or a Pod or a node to look at it.
-   *[other] Choose a command to run it, or type your own below.
-}
 page-image = [image: { $name }]
 page-read-more = Read more, with an example
 page-back-to-story = Back to lesson

@@ -244,7 +244,6 @@ prompt-unaided = 这一步不会建议命令。请自己输入，或输入 hint�
 prompt-none-left = 没有其他建议的命令了。任务剩下的部分由你来完成。
 prompt-none-left-go-on = 没有其他建议的命令了。只按 enter 就会进入下一步。
 editor-leave = 还没保存。enter 保存，n 丢弃，esc 继续编辑
-editor-title = kubectl edit
 picture-control-plane = 控制平面
 picture-controllers = 控制器
 picture-scheduler = 调度器
@@ -892,7 +891,6 @@ prompt-endless = 持续执行，直到按下 ctrl-c；下一个命令会在另�
 prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再等待
 prompt-queued = （下一个命令排队中）
 prompt-hidden = （已隐藏空白列：{ $columns }）
-prompt-undone = （已因倒回而撤销）
 prompt-matches = { $count ->
     [0] 上一条输出中没有这段文字。
     [1] 上一条输出中有一行包含这段文字。
@@ -1448,14 +1446,6 @@ plain-wrong = 不对。答案是：{ $answer }
 plain-answer = 答案是：{ $answer }
 plain-goal = 目标：{ $title }
 plain-next = 继续
-page-home = { $device ->
-    [touch] 点一堂课就能开始。
-   *[other] 选一堂课就能开始。
-}
-page-lesson = { $device ->
-    [touch] 点命令就会执行；点 Pod 或节点可以查看它。
-   *[other] 选择命令就会执行，也可以在下方输入自己的命令。
-}
 page-image = [图片：{ $name }]
 page-read-more = 阅读更多内容与示例
 page-back-to-story = 回到课文

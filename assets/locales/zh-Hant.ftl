@@ -244,7 +244,6 @@ prompt-unaided = 這一步不會建議指令。請自己輸入，或輸入 hint�
 prompt-none-left = 沒有其他建議的指令了。任務剩下的部分由你來。
 prompt-none-left-go-on = 沒有其他建議的指令了。只按 enter 就會進入下一步。
 editor-leave = 還沒存檔。enter 存檔，n 丟掉，esc 繼續編輯
-editor-title = kubectl edit
 picture-control-plane = 控制平面
 picture-controllers = 控制器
 picture-scheduler = 排程器
@@ -892,7 +891,6 @@ prompt-endless = 持續執行，直到按下 ctrl-c；下一個指令會在另�
 prompt-grace = 等待 Pod 停止，最多 { $seconds } 秒；按 ctrl-c 不再等待
 prompt-queued = （下一個指令排隊中）
 prompt-hidden = （已隱藏空白欄：{ $columns }）
-prompt-undone = （已因倒轉而撤銷）
 prompt-matches = { $count ->
     [0] 上一個輸出裡沒有這段文字。
     [1] 上一個輸出裡有一行包含這段文字。
@@ -1448,14 +1446,6 @@ plain-wrong = 不對。答案是：{ $answer }
 plain-answer = 答案是：{ $answer }
 plain-goal = 目標：{ $title }
 plain-next = 繼續
-page-home = { $device ->
-    [touch] 點一堂課就能開始。
-   *[other] 選一堂課就能開始。
-}
-page-lesson = { $device ->
-    [touch] 點指令就會執行；點 Pod 或節點可以查看它。
-   *[other] 選擇指令就會執行，也可以在下方輸入自己的指令。
-}
 page-image = [圖片：{ $name }]
 page-read-more = 閱讀更多內容與範例
 page-back-to-story = 回到課文

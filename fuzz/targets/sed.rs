@@ -1,7 +1,7 @@
 //! Scripts of sed, run on a few lines. The first byte chooses between GNU and busybox, and `-E`.
 #![no_main]
 
-use podlab_guest_tools::filter::sed::Sed;
+use podlab_guest_tools::Sed;
 use podlab_machine::image::executable::Flavour;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -93,7 +93,6 @@ impl Cluster {
             pki: Pki::new(spec.control_planes as usize, spec.start_time(), &hosts.authority),
             hosts,
             tools: SortedMap::new(),
-            host_calls: SortedMap::new(),
             sshd: SshServers::default(),
             networking: Networking::new(&spec, seed),
             loads: LoadClients::new(&spec.dns.domain),

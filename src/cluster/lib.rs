@@ -19,7 +19,6 @@ pub mod actor;
 mod addon;
 pub mod boot;
 mod channels;
-mod compat;
 mod control_plane;
 pub mod explain;
 pub mod external;

@@ -8,7 +8,6 @@ use podlab_host::state::Hosts;
 
 use crate::actor::{ActorId, Actors};
 use crate::channels::Peer;
-use crate::compat::host_call::OpenCall;
 use crate::control_plane::ControlPlane;
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
@@ -51,8 +50,6 @@ pub struct Cluster {
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
     pub(crate) tools: SortedMap<Peer, RunningTool>,
-    /// The guests that wait for one of those tools without a channel.
-    pub(crate) host_calls: SortedMap<Peer, OpenCall>,
     pub(crate) sshd: SshServers,
     pub(crate) networking: Networking,
     pub(crate) loads: LoadClients,

@@ -4,8 +4,6 @@
 //!
 //! A flag is named as it is typed, with its dashes.
 
-pub use crate::compat::flags::{FlagError, Syntax};
-
 /// The flags of a command line, in their order.
 #[derive(Clone, Debug, Default)]
 pub struct Flags<'a> {

@@ -20,8 +20,6 @@
 //! [`guest`], [`runtime`]. For the guests there are also parsers of getopt's [`options`] and of
 //! long [`flags`], and [`http`] as text.
 
-#[doc(hidden)]
-pub mod compat;
 pub mod cri;
 pub mod csi;
 pub mod data;
@@ -48,6 +46,3 @@ pub use runtime::Machine;
 pub use runtime::ledger::Ledger;
 pub use runtime::terminated::TerminationRecord;
 pub use signal::Signal;
-
-#[expect(deprecated, reason = "an old name")]
-pub use compat::Happening;

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path, lint};
-use podlab::tui::App;
+use podlab_engine::SimDuration;
+use podlab_scenario::lint::lint;
+use podlab_scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path};
+use podlab_tui::App;
 
-use crate::harness::{assert_shows, at_home, press, slow, sweep};
+use crate::harness::{assert_shows, at_home, fields, press, slow, sweep};
 
 fn titles(run: &Run, state: fn(&GoalState) -> bool) -> Vec<&str> {
     run.lesson()
@@ -90,7 +91,9 @@ fn a_draw_has_ten_tasks_worth_100_points_and_depends_on_its_seed_alone() {
     for name in ["cka", "ckad", "kcna"] {
         let [first, again, other] =
             [1, 1, u64::MAX].map(|seed| draw::find(&format!("exam-{name}-{seed}")).unwrap());
-        assert!(first.text == again.text && first.spec().steps != other.spec().steps);
+        assert!(
+            first.text == again.text && fields(&first.spec().steps) != fields(&other.spec().steps)
+        );
         for steps in [&first.spec().steps, &other.spec().steps] {
             assert_eq!(
                 steps
@@ -178,7 +181,7 @@ fn time_ends_an_assessment_and_a_goal_counts_only_if_it_still_holds() {
         ["late", "undone", "kept"].map(step).join(", ")
     );
     let mut run =
-        Run::open(Arc::new(podlab::scenario::load("short.yaml", &text).unwrap()), 1).unwrap();
+        Run::open(Arc::new(podlab_scenario::load::load("short.yaml", &text).unwrap()), 1).unwrap();
     let lines = "kubectl create cm kept;kubectl create cm undone;wait 1s;kubectl delete cm undone;wait 5s;kubectl create cm late;wait 1s";
     run.run_all(&lines.split(';').map(str::to_owned).collect::<Vec<_>>()).unwrap();
     assert!(run.lesson().is_finished() && !run.lesson().is_solved());

@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
 
-use podlab::scenario::catalog;
+use podlab_scenario::catalog;
 use serde_json::{Value, json};
 
 use crate::harness::{Judge, is_sampled, isolated, needs, play_solution, podlab, real};

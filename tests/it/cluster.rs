@@ -1,6 +1,6 @@
 //! Smoke tests: a cluster boots and runs workloads.
 
-use podlab::engine::SimTime;
+use podlab_engine::SimTime;
 
 use crate::harness::{booted, kubectl, kubectl_ok, slow};
 

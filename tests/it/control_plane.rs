@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, ClusterSpec, Input};
-use podlab::engine::SimDuration;
+use podlab_cluster::{Cluster, ClusterSpec, Input};
+use podlab_engine::SimDuration;
 
 use crate::harness::{booted_with, kubectl, kubectl_with_stdin, play, play_ok, slow};
 

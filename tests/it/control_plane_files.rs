@@ -3,7 +3,7 @@
 
 use insta::assert_snapshot;
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{booted_with, slow, wait};
 use crate::workstation::sh;

@@ -6,7 +6,7 @@ use crate::harness::{
 };
 
 /// The message of a condition of the namespace `shop`.
-fn condition_message(cluster: &mut podlab::cluster::Cluster, condition: &str) -> String {
+fn condition_message(cluster: &mut podlab_cluster::Cluster, condition: &str) -> String {
     let path = format!("{{.status.conditions[?(@.type=='{condition}')].message}}");
     kubectl(cluster, &format!("get ns shop -o jsonpath=\"{path}\""))
 }

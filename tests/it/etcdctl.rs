@@ -1,6 +1,6 @@
 //! Tests of `etcdctl` on control-plane nodes, with and without quorum.
 
-use podlab::cluster::{ComponentName, Fault, Input};
+use podlab_cluster::{ComponentName, Fault, Input};
 
 use crate::harness::{apply_ok, booted_with, kubectl, wait};
 use crate::workstation::sh;
@@ -11,7 +11,7 @@ const FLAGS: &str = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubern
 fn its_members_answer_as_long_as_they_agree() {
     let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
     let mut transcript = String::new();
-    let mut etcdctl = |cluster: &mut podlab::cluster::Cluster, args: &str| {
+    let mut etcdctl = |cluster: &mut podlab_cluster::Cluster, args: &str| {
         let output = kubectl(
             cluster,
             &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} {args}"),

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab::scenario::{Run, Scenario, lint_text, load};
+use podlab_scenario::load::load;
+use podlab_scenario::{Run, Scenario, lint_text};
 
 use crate::harness::{at_home, press};
 

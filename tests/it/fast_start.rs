@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use podlab::cluster::Cluster;
-use podlab::engine::SimDuration;
-use podlab::model::core::Event;
-use podlab::model::node::NodeExt;
-use podlab::model::{Kind, Meta, Object, Pod};
-use podlab::scenario::Scenario;
-use podlab::session::bench;
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
+use podlab_model::core::Event;
+use podlab_model::node::NodeExt;
+use podlab_model::{Kind, Meta, Object, Pod};
+use podlab_scenario::Scenario;
+use podlab_session::bench;
 use serde_json::json;
 
 use crate::harness::{each_lesson, kubectl, kubectl_ok, lesson_start, slow};
 
 fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     let mut scenario = scenario.clone();
-    std::sync::Arc::make_mut(&mut scenario.file).spec.fast_start = is_fast;
+    scenario.edit(|spec| spec.fast_start = is_fast);
     let mut cluster = scenario.boot(1).unwrap();
     assert_eq!(scenario.settle(&mut cluster), None);
     cluster
@@ -130,7 +130,7 @@ fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one(
 #[test]
 fn a_node_of_a_fast_start_is_written_only_to_register_it() {
     let cluster = settled(&bench::scenario(120, 1, 0).unwrap(), true);
-    let nodes = podlab::etcd::KeyRange::prefix("/registry/minions/");
+    let nodes = podlab_etcd::KeyRange::prefix("/registry/minions/");
     let versions: Vec<_> =
         cluster.store().unwrap().iter(&nodes).map(|entry| entry.version).collect();
     assert_eq!(versions, [1; 120]);
@@ -155,7 +155,7 @@ fn a_fast_start_keeps_warnings_and_ends_when_the_learner_arrives() {
         !reasons.is_empty() && reasons.iter().all(|reason| reason == "FailedScheduling"),
         "{reasons:?}"
     );
-    let why = podlab::session::why::why(&cluster, &cluster.objects(Kind::Pod)[0].key());
+    let why = podlab_explain::why::why(&cluster, &cluster.objects(Kind::Pod)[0].key());
     assert_eq!(
         why.chain[0].sentence(),
         "podlab set up the cluster with fastStart, which records no causes"

@@ -8,10 +8,11 @@ use std::fs::{self, File};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use podlab::model::limits::DOCUMENT_BYTES;
-use podlab::model::{text, yaml};
-use podlab::scenario::{self, load};
-use podlab::session::attempt::{Attempt, Header};
+use podlab_model::limits::DOCUMENT_BYTES;
+use podlab_model::{text, yaml};
+use podlab_scenario as scenario;
+use podlab_scenario::load::load;
+use podlab_session::attempt::{Attempt, Header};
 
 use crate::harness::{isolated, program, slow};
 
@@ -196,7 +197,7 @@ fn lessons_scripts_and_attempts_may_be_utf_16() {
     assert_has(&folder.podlab("run own"), &["goals reached"]);
     assert_has(&folder.podlab("sh hello.sh"), &["héllo"]);
     assert_eq!(
-        podlab::cli::attempt_file::read(&folder.0.path().join("attempt.jsonl"))
+        podlab_cli::attempt_file::read(&folder.0.path().join("attempt.jsonl"))
             .unwrap()
             .lines()
             .count(),
@@ -275,8 +276,7 @@ fn podlabs_own_formats_refuse_an_unknown_tag() {
         &["a.yaml:5:10: the YAML tag `!include` has no effect\n  write the value itself"],
     );
 
-    let error =
-        podlab::wire::bare::read("cluster.yaml", "nodes:\n- name: !env NAME\n").unwrap_err();
+    let error = podlab_wire::bare::read("cluster.yaml", "nodes:\n- name: !env NAME\n").unwrap_err();
     assert_has(&error.to_string(), &["cluster.yaml:2:9: the YAML tag `!env`"]);
 }
 

@@ -2,13 +2,16 @@
 
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, Run, draw, lint, load};
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
-use podlab::session::{Progress, Session};
-use podlab::tui::App;
-use podlab::tui::plain::{Block, PlainMode};
+use podlab_app::plain::block::Block;
+use podlab_engine::SimDuration;
+use podlab_scenario::lint::lint;
+use podlab_scenario::load::load;
+use podlab_scenario::{Language, Run, draw};
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
+use podlab_session::{Progress, Session};
+use podlab_tui::App;
+use podlab_tui::plain::PlainMode;
 
 use crate::harness::{assert_shows, at_home, press, slow, sweep};
 
@@ -33,7 +36,7 @@ fn played(seconds: u64) -> App {
     app
 }
 
-fn replayed(text: &str) -> podlab::session::attempt::Replay {
+fn replayed(text: &str) -> podlab_session::attempt::Replay {
     let mut replay = Attempt::parse("hosts", text).unwrap().replay().unwrap();
     while replay.advance() {}
     replay

@@ -1,9 +1,9 @@
 //! Twice the nodes and Pods are about twice the work. Work is counted, not timed.
 
-use podlab::cluster::{Cluster, Fault, Input};
-use podlab::engine::SimDuration;
-use podlab::model::{Kind, Pod};
-use podlab::session::bench::Bench;
+use podlab_cluster::{Cluster, Fault, Input};
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, Pod};
+use podlab_session::bench::Bench;
 use serde_json::Value;
 
 use crate::harness::{booted, cli_main, slow};

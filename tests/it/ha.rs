@@ -1,8 +1,8 @@
 //! Control-plane nodes fail and recover.
 
-use podlab::cluster::{Cluster, Fault, Input};
-use podlab::engine::{SimDuration, SimTime};
-use podlab::network::LoadSpec;
+use podlab_cluster::{Cluster, Fault, Input};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_network::LoadSpec;
 
 use crate::harness::{booted, kubectl, kubectl_ok, wait};
 
@@ -16,7 +16,7 @@ fn start_load(cluster: &mut Cluster) {
         rate: 20,
         timeout: SimDuration::from_secs(2),
         namespace: "default".into(),
-        stand: podlab::network::LoadSource::Node("node-1".into()),
+        stand: podlab_network::LoadSource::Node("node-1".into()),
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, ClusterSpec, Input};
-use podlab::engine::SimDuration;
-use podlab::scenario::command::Command;
-use podlab::scenario::{Run, Size, catalog};
+use podlab_cluster::{Cluster, ClusterSpec, Input};
+use podlab_engine::SimDuration;
+use podlab_scenario::command::Command;
+use podlab_scenario::{Run, Size, catalog};
 use serde_json::{Value, json};
 
 use crate::harness::{booted, booted_with, isolated, kubectl, lesson_start, slow};

@@ -3,13 +3,13 @@
 
 use std::sync::Arc;
 
-use podlab::apiserver::{
+use podlab_apiserver::{
     ApiServer, Body, CallId, Caller, Ctx, DeleteOptions, Effect, Inbound, Outcome, Request,
     Standalone, Stored, Subresource, Verb,
 };
-use podlab::engine::{CauseId, Seed, SimTime, Trace};
-use podlab::etcd::{Event, RequestId, Store, Txn};
-use podlab::model::{Kind, Meta, Object, Pod, Resource};
+use podlab_engine::{CauseId, Seed, SimTime, Trace};
+use podlab_etcd::{Event, RequestId, Store, Txn};
+use podlab_model::{Kind, Meta, Object, Pod, Resource};
 use proptest::prelude::*;
 use serde_json::json;
 
@@ -149,7 +149,7 @@ impl World {
     }
 
     fn pods(&self) -> Vec<Arc<Pod>> {
-        let range = podlab::etcd::KeyRange::prefix("/registry/pods/");
+        let range = podlab_etcd::KeyRange::prefix("/registry/pods/");
         self.committed
             .iter(&range)
             .filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned())

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, ClusterSpec, Fault, Input, NodePool};
-use podlab::engine::{Seed, SimDuration, Stream};
-use podlab::model::apps::Deployment;
-use podlab::model::core::Node;
-use podlab::model::resources::{Resources, pod_requests};
-use podlab::model::{Meta, Pod};
+use podlab_cluster::{Cluster, ClusterSpec, Fault, Input, NodePool};
+use podlab_engine::{Seed, SimDuration, Stream};
+use podlab_model::apps::Deployment;
+use podlab_model::core::Node;
+use podlab_model::resources::{Resources, pod_requests};
+use podlab_model::{Meta, Pod};
 
 use crate::harness::{apply_ok, boot, slow, sweep};
 

@@ -1,11 +1,11 @@
 //! A cluster that is large enough to pack its history and Events shows the same as a small one.
 
-use podlab::apiserver::Stored;
-use podlab::engine::SimDuration;
-use podlab::etcd::KeyRange;
-use podlab::model::{Meta, Pod};
-use podlab::session::Session;
-use podlab::session::bench::{self, Bench};
+use podlab_apiserver::Stored;
+use podlab_engine::SimDuration;
+use podlab_etcd::KeyRange;
+use podlab_model::{Meta, Pod};
+use podlab_session::Session;
+use podlab_session::bench::{self, Bench};
 
 use crate::harness::{kubectl, kubectl_ok, slow};
 

@@ -5,9 +5,9 @@
 
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::test::Check;
-use podlab::scenario::{Language, Run, test};
+use podlab_engine::SimDuration;
+use podlab_scenario::test::{Check, test};
+use podlab_scenario::{Language, Run};
 
 use crate::harness::{each_lesson, lesson_start, play_solution, slow, small_lesson};
 
@@ -32,9 +32,9 @@ fn is_solved(lesson: &str) {
 #[each_lesson(slow)]
 fn passes(lesson: &str) {
     let mut scenario = small_lesson(lesson);
-    let file = Arc::make_mut(&mut Arc::make_mut(&mut scenario).file);
-    let solutions = std::mem::take(&mut file.spec.solutions);
-    for index in 0..solutions.len() {
+    let solutions = scenario.spec().solutions.len();
+    Arc::make_mut(&mut scenario).edit(|spec| spec.solutions.clear());
+    for index in 0..solutions {
         play_solution(lesson, index);
     }
 

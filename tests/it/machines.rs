@@ -1,7 +1,7 @@
 //! Tests of static Pod manifests and graceful node shutdown in a whole cluster.
 
-use podlab::cluster::{Fault, Input};
-use podlab::kubelet::KubeletConfiguration;
+use podlab_cluster::{Fault, Input};
+use podlab_kubelet::KubeletConfiguration;
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 

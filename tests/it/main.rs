@@ -1,5 +1,8 @@
 //! Integration tests: one binary, with a module per topic.
 
+// It links the simulated programs.
+use podlab as _;
+
 /// The same allocator as the binary.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

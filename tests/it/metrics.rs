@@ -1,9 +1,9 @@
 //! The metrics pipeline under default RBAC: from a Pod's load through the kubelet and
 //! metrics-server to `kubectl top` and the HorizontalPodAutoscaler.
 
-use podlab::cluster::{Addon, Cluster, Input};
-use podlab::engine::SimDuration;
-use podlab::network::LoadSpec;
+use podlab_cluster::{Addon, Cluster, Input};
+use podlab_engine::SimDuration;
+use podlab_network::LoadSpec;
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, play, slow, wait};
 
@@ -27,7 +27,7 @@ fn deploy_shop(cluster: &mut Cluster) {
 fn start_load(cluster: &mut Cluster, rate: u32) {
     let load = cluster.add_load(LoadSpec {
         name: "customers".into(),
-        stand: podlab::network::LoadSource::Node("node-1".into()),
+        stand: podlab_network::LoadSource::Node("node-1".into()),
         host: "shop".into(),
         namespace: "default".into(),
         port: 80,

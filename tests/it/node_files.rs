@@ -4,8 +4,8 @@
 //! runtime; the later ones are those of its source.
 
 use insta::assert_snapshot;
-use podlab::cluster::{Cluster, NetworkSpec};
-use podlab::network::Plugin;
+use podlab_cluster::{Cluster, NetworkSpec};
+use podlab_network::Plugin;
 
 use crate::harness::{booted_with, kubectl, play, play_ok};
 

@@ -7,8 +7,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
 
-use podlab::scenario::load;
-use podlab::session::Session;
+use podlab_scenario::load::load;
+use podlab_session::Session;
 
 use crate::harness::{isolated, podlab, program, slow};
 

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::catalog;
-use podlab::session::{Input, Session};
+use podlab_engine::SimDuration;
+use podlab_scenario::catalog;
 use podlab_scenario::own_files::Mirror;
 use podlab_session::undo::{Reach, Redos, undo};
+use podlab_session::{Input, Session};
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -199,8 +199,8 @@ fn a_report_has_the_content_of_only_those_own_files_that_were_read() {
 
 /// Stores an attempt with these inputs as podlab 0.4 did, which did not note the folder.
 fn store_attempt(data: &TempDir, inputs: &[serde_json::Value], padding: usize) {
-    let scenario = podlab::scenario::catalog::find("empty-sandbox").unwrap().unwrap();
-    let mut text = podlab::session::attempt::Header::new(&scenario, 1).line();
+    let scenario = podlab_scenario::catalog::find("empty-sandbox").unwrap().unwrap();
+    let mut text = podlab_session::attempt::Header::new(&scenario, 1).line();
     for input in inputs {
         text +=
             &format!("{{\"at\":0,\"input\":{input},\"padding\":\"{}\"}}\n", "x".repeat(padding));
@@ -323,7 +323,7 @@ fn saving_leaves_the_files_of_the_workstation_as_they_are_even_if_git_ignores_th
 
 #[test]
 fn a_large_file_is_followed_only_while_the_attempt_has_room_for_its_versions() {
-    let scenario = podlab::scenario::catalog::find("empty-sandbox").unwrap().unwrap();
+    let scenario = podlab_scenario::catalog::find("empty-sandbox").unwrap().unwrap();
     let cluster = crate::workstation::empty_sandbox();
     let version = Input::WriteFile { name: "~/large".into(), bytes: vec![0; 5 << 20] };
     let files = [("large", 5 << 20), ("small", 100)];
@@ -342,7 +342,7 @@ fn a_large_file_is_followed_only_while_the_attempt_has_room_for_its_versions() {
 fn unusual_patterns_and_a_comment_in_latin_1_are_read_as_git_reads_them() {
     let rules = (".gitignore", &b"# caf\xe9\nspace\\  \n***/stars\na\\/b\n"[..]);
     let files = ["space ", "space", "stars", "a/b"].map(|name| (name, &b""[..]));
-    let folder = podlab::scenario::Folder::in_memory("app", files.into_iter().chain([rules]));
+    let folder = podlab_scenario::Folder::in_memory("app", files.into_iter().chain([rules]));
 
     let own = podlab_scenario::own_files::read(&folder).unwrap();
 

@@ -105,7 +105,7 @@ spec:
 ";
 
 /// A CronTab that owns a ConfigMap and a Pod.
-fn cluster_with_custom_owner() -> podlab::cluster::Cluster {
+fn cluster_with_custom_owner() -> podlab_cluster::Cluster {
     let mut cluster = settled_cluster(CRONTAB);
     let tab = "apiVersion: stable.example.com/v1
 kind: CronTab

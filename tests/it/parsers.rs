@@ -1,11 +1,11 @@
 //! Inputs on which parsers once panicked, overflowed the stack or took all memory. The targets of
 //! `fuzz/` look for more.
 
-use podlab::engine::SimDuration;
-use podlab::machine::command::filter::sed::Sed;
-use podlab::machine::image::executable::Flavour;
-use podlab::model::Quantity;
-use podlab::session::script::{Dialect, Script, ScriptEvent};
+use podlab_engine::SimDuration;
+use podlab_guest_tools::Sed;
+use podlab_machine::image::executable::Flavour;
+use podlab_model::Quantity;
+use podlab_session::script::{Dialect, Script, ScriptEvent};
 
 /// Deep enough for the stack of a test's thread.
 const DEEP: usize = 30_000;

@@ -90,7 +90,7 @@ fn a_wrong_script_for_a_moving_picture_is_refused_with_its_line() {
 #[test]
 fn every_lesson_is_named() {
     let lessons = read_page("docs/reference/lessons.md");
-    for scenario in podlab::scenario::catalog::all().unwrap() {
+    for scenario in podlab_scenario::catalog::all().unwrap() {
         assert!(
             lessons.contains(&format!("| `{}` |", scenario.name())),
             "{} is missing",
@@ -136,6 +136,7 @@ fn bad_input_is_told_on_standard_error_with_what_to_do() {
 
 const OUTSIDE_THE_INDEX: [&str; 6] = [
     "README.md",
+    "ARCHITECTURE.md",
     "CONTRIBUTING.md",
     "assets/README.md",
     "docs/README.md",
@@ -176,14 +177,14 @@ fn every_link_leads_somewhere() {
 #[test]
 fn authors_find_every_function_and_fault() {
     let scenarios = read_page("docs/reference/scenarios.md");
-    for function in podlab::scenario::goal::FUNCTIONS {
+    for function in podlab_scenario::goal::FUNCTIONS {
         assert!(
             scenarios.contains(&format!("| `{}` | {} |", function.usage, function.about)),
             "{}",
             function.usage
         );
     }
-    let schema = podlab::scenario::schema();
+    let schema = podlab_scenario::schema::schema();
     let schema: serde_json::Value = serde_json::from_str(&schema).unwrap();
     for fault in schema["$defs"]["Fault"]["oneOf"].as_array().unwrap() {
         let name = fault["properties"]["kind"]["const"].as_str().unwrap();
@@ -227,12 +228,11 @@ fn the_sessions_of_how_it_works_print_what_their_pages_show() {
     }
 }
 
-/// Its paths are text, which rustdoc does not check.
 #[test]
 fn the_table_of_subjects_names_what_exists() {
-    let map = read_page("src/lib.rs");
-    let table = map.split("# The main subjects").nth(1).unwrap().split("//! #").next().unwrap();
-    let rows = table.lines().filter(|line| line.starts_with("//! |")).skip(2);
+    let map = read_page("ARCHITECTURE.md");
+    let table = map.split("# The main subjects").nth(1).unwrap().split("\n#").next().unwrap();
+    let rows = table.lines().filter(|line| line.starts_with('|')).skip(2);
     let places = [
         "scenarios/experiments/_.yaml",
         "scenarios/_.yaml",
@@ -247,6 +247,19 @@ fn the_table_of_subjects_names_what_exists() {
         missing.extend(paths.filter(|path| !std::path::Path::new(path).exists()));
     }
     assert!(table.contains("`pending-cpu`") && missing.is_empty(), "{missing:?}");
+}
+
+#[test]
+fn the_paths_of_the_architecture_guide_exist() {
+    let guide = read_page("ARCHITECTURE.md");
+    let tables = guide.split("## Layers").nth(1).unwrap();
+    let roots = ["", "src", "src/components/kubectl"];
+
+    let code = tables.split('`').skip(1).step_by(2);
+    let paths = Vec::from_iter(code.filter(|it| it.contains('/') && !it.contains("NAME")));
+    let exists = |path: &str| roots.iter().any(|it| std::path::Path::new(it).join(path).exists());
+    let missing = Vec::from_iter(paths.iter().filter(|path| !exists(path)));
+    assert!(paths.len() > 30 && missing.is_empty(), "{missing:?}");
 }
 
 #[slow]

@@ -1,7 +1,7 @@
 //! Scheduling by requests versus by measured usage (the `RealUse` plugin), with one node reserved
 //! but idle and one busy without requests.
 
-use podlab::cluster::{Addon, Cluster};
+use podlab_cluster::{Addon, Cluster};
 use serde_json::json;
 
 use crate::harness::{booted_with, kubectl, kubectl_with_stdin, wait};
@@ -12,7 +12,7 @@ fn two_schedulers() -> Cluster {
         "profiles": [{"schedulerName": "default-scheduler"}, by_use]});
     let mut cluster = booted_with(1, 2, 60, |spec| {
         spec.addons = vec![Addon::MetricsServer];
-        spec.scheduler = Some(podlab::model::from_value(configuration).unwrap());
+        spec.scheduler = Some(podlab_model::from_value(configuration).unwrap());
     });
     let idle = "{name: asks, image: podlab/idle, resources: {requests: {cpu: '3'}}}";
     let busy = "{name: works, image: podlab/cpu-hog, env: [{name: CPU, value: 3500m}]}";

@@ -1,7 +1,8 @@
 //! Every manifest of the reference is applied to a sandbox of its own.
 
-use podlab::scenario::{Run, catalog, load};
 use podlab_scenario::glossary::{self, Entry};
+use podlab_scenario::load::load;
+use podlab_scenario::{Run, catalog};
 
 use crate::harness::{kubectl, kubectl_with_stdin, lesson_start, sweep, wait};
 

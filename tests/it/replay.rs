@@ -3,10 +3,10 @@
 
 use std::sync::Arc;
 
-use podlab::engine::{SimDuration, SimTime};
-use podlab::scenario::{Scenario, catalog};
-use podlab::session::history::history;
-use podlab::session::{Fault, Session};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_scenario::{Scenario, catalog};
+use podlab_session::history::history;
+use podlab_session::{Fault, Session};
 
 use crate::harness::{each_lesson, slow, small_lesson};
 

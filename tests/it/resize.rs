@@ -1,6 +1,6 @@
 //! Tests of in-place Pod resize: validation, allocation, restarts and deferral.
 
-use podlab::cluster::{Cluster, NodePool};
+use podlab_cluster::{Cluster, NodePool};
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 

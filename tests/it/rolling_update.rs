@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, Input};
-use podlab::engine::SimDuration;
-use podlab::network::LoadSpec;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::SimDuration;
+use podlab_network::LoadSpec;
 
 use crate::harness::{apply_ok, booted, kubectl, wait};
 
@@ -125,7 +125,7 @@ fn no_request_is_lost_when_every_step_waits_for_readiness() {
         rate: 20,
         timeout: SimDuration::from_secs(2),
         namespace: "default".into(),
-        stand: podlab::network::LoadSource::Node("node-1".into()),
+        stand: podlab_network::LoadSource::Node("node-1".into()),
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });

@@ -1,7 +1,7 @@
 //! Flags of kube-apiserver that need its machine: the audit log on the disk, and encrypted bytes in
 //! etcd. The API server's own tests have the rules and the messages.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{booted_with, play, play_ok};
 

@@ -1,6 +1,6 @@
 //! Tests of persistent volumes and their data in a whole cluster.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, wait};
 

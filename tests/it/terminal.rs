@@ -8,10 +8,10 @@ use portable_pty::{PtySize, native_pty_system};
 use vt100::{MouseProtocolMode, Parser};
 
 use crate::harness::{isolated_in_terminal, new_app};
-use podlab::cli::event_loop::{InputSource, Keyboard, Next, run};
-use podlab::cli::play::Options;
-use podlab::cli::terminal::TerminalGuard;
-use podlab::tui::theme::Theme;
+use podlab_cli::event_loop::{InputSource, Keyboard, Next, run};
+use podlab_cli::play::Options;
+use podlab_cli::terminal::TerminalGuard;
+use podlab_tui::theme::Theme;
 
 /// What the shell had on the screen before the app came.
 const BEFORE: &str = "what was here before\r\n";

@@ -1,11 +1,11 @@
-//! Checks of source conventions: dependencies between crates, module docs and exports.
+//! Checks of source conventions: dependencies between crates, and module docs.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 
 /// The folders of `src`, the lowest layer first.
 const LAYERS: [&str; 8] =
@@ -160,13 +160,6 @@ fn a_file_says_what_it_is() {
     assert_no_violations(&violations);
 }
 
-/// A glob would export whatever a crate makes public later.
-#[test]
-fn the_library_exports_name_by_name() {
-    let exports = fs::read_to_string(root().join("src/exports.rs")).unwrap();
-    assert!(!exports.contains('*'));
-}
-
 /// The manifest of the crate that a source file belongs to.
 fn manifest_of(source: &Path) -> PathBuf {
     let mut manifests = source.ancestors().map(|folder| folder.join("Cargo.toml"));
@@ -270,7 +263,7 @@ fn what_only_unix_has_is_not_compiled_for_windows() {
 #[test]
 fn a_release_waits_for_the_tests_and_names_no_file_after_its_tag() {
     let text = fs::read_to_string(root().join(".github/workflows/release.yml")).unwrap();
-    let jobs = &podlab::model::yaml::read("release.yml", &text).unwrap()[0].value["jobs"];
+    let jobs = &podlab_model::yaml::read("release.yml", &text).unwrap()[0].value["jobs"];
 
     assert_eq!(jobs["tests"]["uses"], "./.github/workflows/ci.yml");
     assert_eq!(jobs["github"]["needs"], serde_json::json!(["tests", "packages"]));

@@ -1,9 +1,9 @@
 //! Tests of every workload kind in a whole cluster under default RBAC, where each controller has
 //! only the role of its ServiceAccount.
 
-use podlab::engine::SimDuration;
+use podlab_engine::SimDuration;
 
-use podlab::model::feature_gates::FeatureGates;
+use podlab_model::feature_gates::FeatureGates;
 
 use crate::harness::{
     apply_ok, assert_no_failing_controllers, assert_output, booted, booted_with, kubectl,
@@ -318,7 +318,7 @@ spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}
 fn every_controller_acts_as_an_account_that_has_a_role() {
     let mut cluster = booted(1, 1, 25);
     let bound = kubectl(&mut cluster, "get clusterrolebindings -o name");
-    for controller in podlab::controllers::all(&podlab::controllers::Options::default()) {
+    for controller in podlab_controllers::all(&podlab_controllers::Options::default()) {
         let account = controller.account();
         let binding =
             format!("clusterrolebinding.rbac.authorization.k8s.io/system:controller:{account}");

@@ -1,7 +1,7 @@
 //! A step is done only when what its text claims has happened, however the learner goes about it.
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, Run};
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, Run};
 
 use crate::harness::{lesson_start, slow};
 

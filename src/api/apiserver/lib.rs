@@ -23,7 +23,6 @@ pub mod audit;
 mod authentication;
 pub mod authorization;
 mod bootstrap;
-mod compat;
 mod config_file;
 mod conversion;
 mod custom_resources;
@@ -65,8 +64,6 @@ pub mod write_options;
 
 pub use authorization::{DEFAULT_MODES, Mode};
 pub use bootstrap::bootstrap_objects;
-#[expect(deprecated, reason = "the old name still works")]
-pub use compat::Ticket;
 pub use effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 pub use health::{Check, Health};
 pub use managed_fields::Ownership;

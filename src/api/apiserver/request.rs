@@ -9,8 +9,6 @@ use serde_json::{Map, Value, json};
 use podlab_model::pod_event::PodEvent;
 use podlab_model::{Kind, Object, ObjectKey};
 
-#[expect(deprecated, reason = "the old name still works")]
-pub use super::compat::Ticket;
 pub use super::response::{
     List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind,
 };

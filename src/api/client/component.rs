@@ -121,9 +121,6 @@ impl EffectBuffer {
     }
 }
 
-#[expect(deprecated, reason = "the old name still works")]
-pub use crate::compat::Desk;
-
 /// What a component can use during one call.
 pub struct Ctx<'a> {
     pub now: SimTime,

@@ -11,7 +11,6 @@
 //! [`controller`], [`runner`], [`recorder`], [`leader_election`], [`tuning`].
 
 pub mod caches;
-mod compat;
 pub mod component;
 pub mod controller;
 mod correlator;
@@ -51,5 +50,3 @@ pub use podlab_apiserver::{
     Payload, Propagation, Reason, Request, Response, Scale, Status, StreamChunk, Subresource, User,
     Verb, WatchEvent, WatchEventKind,
 };
-#[expect(deprecated, reason = "the old names still work")]
-pub use {compat::Desk, podlab_apiserver::Ticket};

@@ -20,7 +20,6 @@ pub mod api_types;
 pub mod bootstrap_token;
 pub mod cel;
 pub mod claim;
-mod compat;
 pub mod conversion;
 pub mod cron;
 pub mod csi_migration;

@@ -12,7 +12,6 @@
 //! [`go_parse`], [`memo`].
 
 pub mod agenda;
-mod compat;
 pub mod fast_map;
 pub mod fnv;
 pub mod go_parse;

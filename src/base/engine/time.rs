@@ -57,34 +57,40 @@ impl SimTime {
 }
 
 impl SimDuration {
+    /// No time.
     pub const ZERO: Self = Self(0);
 
+    /// A number of microseconds.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
+    /// A number of milliseconds.
     #[must_use]
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis.saturating_mul(1_000))
     }
 
-    /// Saturates, because manifests may specify arbitrarily large values.
+    /// A number of seconds. It saturates, because manifests may specify arbitrarily large values.
     #[must_use]
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000))
     }
 
+    /// The length in microseconds.
     #[must_use]
     pub const fn as_micros(self) -> u64 {
         self.0
     }
 
+    /// The length in whole milliseconds.
     #[must_use]
     pub const fn as_millis(self) -> u64 {
         self.0 / 1_000
     }
 
+    /// The length in whole seconds.
     #[must_use]
     pub const fn as_secs(self) -> u64 {
         self.0 / 1_000_000
@@ -113,6 +119,7 @@ impl SimDuration {
         (!text.is_empty()).then_some(Self(total))
     }
 
+    /// The difference, or zero if `other` is longer.
     #[must_use]
     pub const fn saturating_sub(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))

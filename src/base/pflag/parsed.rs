@@ -40,6 +40,21 @@ impl Parsed {
         Ok(())
     }
 
+    /// Replaces the value that counts. What was typed is kept.
+    pub fn resolve(&mut self, flag: &FlagSpec, value: &str) {
+        if let Some(given) = self.given.iter_mut().find(|given| given.name == flag.name) {
+            value.clone_into(&mut given.value);
+        }
+    }
+
+    /// The same line without these flags.
+    #[must_use]
+    pub fn without(&self, specs: &[FlagSpec]) -> Self {
+        let mut rest = self.clone();
+        rest.given.retain(|given| specs.iter().all(|spec| spec.name != given.name));
+        rest
+    }
+
     /// A flag by its spelling, for those that a table names. Other flags are fields of a struct.
     #[must_use]
     pub fn get(&self, spelling: &str) -> Option<&GivenFlag> {

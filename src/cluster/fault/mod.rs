@@ -227,22 +227,31 @@ pub enum Fault {
 /// Why a fault cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FaultError {
+    /// No machine has that name.
     #[error("there is no machine \"{name}\"; there are {known}")]
     UnknownNode { name: String, known: String },
+    /// No Pod has that name.
     #[error("there is no Pod \"{pod}\" in the namespace {namespace}")]
     UnknownPod { namespace: String, pod: String },
+    /// The Pod has no node.
     #[error("the Pod \"{0}\" is not on a node yet")]
     UnscheduledPod(String),
+    /// The machine does not run that component.
     #[error("{component} does not run on {node}")]
     ComponentNotOnNode { component: &'static str, node: String },
+    /// No registry has that name.
     #[error("there is no registry \"{name}\"; there are {known}")]
     UnknownRegistry { name: String, known: String },
+    /// The data centre has no such part, or the cluster has no data centre.
     #[error("{0}")]
     Hall(String),
+    /// No running container has that name.
     #[error("no running container {0}")]
     UnknownContainer(String),
+    /// The fault requires control-plane machines.
     #[error("this fault is repaired with ssh, so the scenario needs controlPlaneNodes: true")]
     NoControlPlaneMachines,
+    /// etcd has no leader, or its quota is too large.
     #[error("etcd can be filled only while it has a leader and a quota of at most 8Gi")]
     CannotFillEtcd,
 }

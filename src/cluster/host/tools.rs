@@ -62,9 +62,6 @@ impl Cluster {
 
         for message in sent {
             match message {
-                Sent::ToProcess(message) if self.host_calls.contains_key(&peer) => {
-                    self.add_to_host_reply(peer, message)
-                }
                 Sent::ToProcess(message) => self.send_to(peer, Message::new(message)),
                 Sent::ToApi(message) => self.on_api_message(peer, message, cause),
             }

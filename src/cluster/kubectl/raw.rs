@@ -6,8 +6,7 @@ use podlab_apiserver::endpoints::accept::Encoding;
 use podlab_apiserver::endpoints::path;
 use podlab_apiserver::endpoints::query::Query;
 use podlab_apiserver::{Credentials, Reason, Status};
-use podlab_kubectl::verbs::get_raw::not_found;
-use podlab_kubectl::{Defaults, Failure};
+use podlab_kubectl::{Defaults, Failure, not_found};
 
 use crate::control_plane::discovery;
 use crate::proxy_backend;

@@ -2,12 +2,10 @@
 
 use podlab_engine::CauseId;
 use podlab_etcd::RequestId;
-use podlab_machine::compat::host::HostCall;
 use podlab_machine::cri::{HttpRequest, OutgoingId, OutgoingResult, SocketOutcome};
 
 use super::daemon_ports::DaemonCall;
 use super::hop::Origin;
-use super::outgoing::Requester;
 use crate::control_plane::https;
 use crate::index::ControlPlaneIndex;
 
@@ -22,8 +20,6 @@ pub(super) enum Handoff {
     },
     /// A connection to the kubelet or to kube-proxy.
     Daemon(DaemonCall),
-    /// A guest calls a tool of its machine, as in podlab 0.3.
-    HostCall(Requester, HostCall),
     /// A request of `etcdctl`.
     Etcd {
         origin: Origin,

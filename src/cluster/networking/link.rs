@@ -141,7 +141,6 @@ impl Cluster {
                     network.on_socket_done(call.node, call.origin, outcome)
                 });
             }
-            Handoff::HostCall(requester, call) => self.on_host_call(requester, &call),
             Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
             Handoff::WorkstationResult { request, result } => {
                 self.on_workstation_result(request, result)

@@ -10,7 +10,6 @@ use podlab_machine::cri::{
 
 use super::connection_path::Sender;
 use super::dns::DnsClient;
-use super::handoff::Handoff;
 use super::hop::Origin;
 use super::ping;
 use super::traffic::{Dial, Traffic};
@@ -55,7 +54,6 @@ impl Requester {
                 };
                 traffic.send_result(origin, OutgoingResult::Conntrack(table), SimDuration::ZERO);
             }
-            Outgoing::Host(call) => traffic.hand_off(Handoff::HostCall(self, call)),
         }
     }
 

@@ -133,7 +133,7 @@ impl Contacts {
             }
             Outgoing::Http { to, request } => (*to, Some(request)),
             Outgoing::Tcp { to } => (*to, None),
-            Outgoing::Echo { .. } | Outgoing::Host(_) | Outgoing::Conntrack => return None,
+            Outgoing::Echo { .. } | Outgoing::Conntrack => return None,
         };
 
         let contact = pod.connection(sandbox, process, to)?;

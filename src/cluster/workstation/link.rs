@@ -13,7 +13,6 @@ use podlab_machine::{MachineEvent, MachineEventKind};
 
 use super::{ScriptInput, Session, Workplace, network};
 use crate::channels::{MachineId, Peer};
-use crate::compat::host_call;
 use crate::networking::dns;
 use crate::networking::hop::Origin;
 use crate::signal::Signal;
@@ -181,9 +180,6 @@ impl Cluster {
             Outgoing::Conntrack => {
                 let table = OutgoingResult::Conntrack(ConntrackTable::default());
                 return self.on_workstation_result(request, table);
-            }
-            Outgoing::Host(call) => {
-                return self.on_workstation_result(request, host_call::on_workstation(&call));
             }
         };
 

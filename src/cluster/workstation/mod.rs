@@ -8,7 +8,6 @@
 //! `network`, `downloads`, `docker`; `link` connects it to the cluster, and `logins` to the other hosts of an
 //! exam.
 
-pub mod compat;
 mod docker;
 mod downloads;
 mod files;

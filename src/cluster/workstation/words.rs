@@ -14,7 +14,7 @@ use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
 use super::downloads::HeldRequest;
-use super::{Session, WorkstationState, compat};
+use super::{Session, WorkstationState};
 use crate::channels::Peer;
 use crate::input::Input;
 use crate::state::Cluster;
@@ -35,8 +35,6 @@ pub struct WordCall {
 pub(super) struct OpenCall {
     call: WordCall,
     caller: Caller,
-    /// The library hands out references to this form.
-    pub(super) released: compat::WordCall,
 }
 
 #[derive(Clone, Debug)]
@@ -135,8 +133,7 @@ impl Cluster {
         let calls = &mut self.workstation.calls;
         calls.count += 1;
         let call = WordCall { number: calls.count, at: self.now, word, arguments, script };
-        let released = compat::released_call(&call);
-        calls.open.insert(call.number, OpenCall { call, caller, released });
+        calls.open.insert(call.number, OpenCall { call, caller });
     }
 
     /// A reply to a process that has been killed is dropped.

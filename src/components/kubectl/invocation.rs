@@ -64,11 +64,6 @@ pub enum Step {
         uri: String,
         credentials: Credentials,
     },
-    /// Run `ssh`, `scp` or `dcim`; answer with [`Reply::Stream`]. A process never takes this step.
-    Ssh {
-        id: u64,
-        request: crate::ssh::SshRequest,
-    },
     /// Start a timer; answer with [`Reply::Timer`].
     Timer {
         id: u64,
@@ -196,14 +191,7 @@ impl Invocation {
         if let Some(stand_in) = &mut self.stand_in {
             stand_in.prepare(&mut self.defaults, &line);
         }
-        let run = self.command();
-        self.start_program(now, &|session| run(&line, session))
-    }
-
-    /// What runs the line. A machine has programs of its own for `ssh`, `scp` and `dcim`.
-    fn command(&self) -> fn(&str, &mut Session<'_>) -> Result<(), Failure> {
-        let is_for_host = self.stand_in.is_some() && crate::ssh::is_ssh(&self.line);
-        if is_for_host { crate::ssh::run } else { commands::run }
+        self.start_program(now, &|session| commands::run(&line, session))
     }
 
     /// Like [`Self::start`], with another program in place of kubectl; the line is then only its
@@ -216,8 +204,7 @@ impl Invocation {
     /// Resumes the command with a reply.
     pub fn on(&mut self, reply: Reply, now: SimTime) -> Vec<Step> {
         let line = Arc::clone(&self.line);
-        let run = self.command();
-        self.resume_program(reply, now, &|session| run(&line, session))
+        self.resume_program(reply, now, &|session| commands::run(&line, session))
     }
 
     /// Like [`Self::on`], for the program that was started with [`Self::start_program`].

@@ -29,7 +29,6 @@
 pub mod archive;
 mod cmd;
 pub mod commands;
-mod compat;
 pub mod completion;
 pub mod connection;
 pub mod failure;
@@ -51,7 +50,7 @@ pub mod system;
 pub mod words;
 pub mod workspace;
 
-pub use compat::{ssh, verbs};
+pub use cmd::raw::not_found;
 pub use completion::{Lister, complete};
 pub use failure::Failure;
 pub use invocation::{Defaults, Invocation, Reply, Step, StreamName, Workspace};

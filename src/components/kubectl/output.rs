@@ -11,7 +11,7 @@ use podlab_model::{Kind, json_text, ordered_json, yaml};
 use podlab_printers::tabwriter::{TableWriter, escape_terminal};
 
 use super::failure::Failure;
-use super::flags::{FlagSet, Flags, Text, flags};
+use super::flags::{FlagSet, Parsed, Text, flags};
 use super::go_template::GoTemplate;
 use super::session::Session;
 use super::workspace::Workspace;
@@ -180,10 +180,10 @@ pub(crate) fn template_file(flags: &TemplateFileFlags) -> Option<(&str, &str)> {
 
 /// Turns `-o jsonpath-file=PATH` into `-o jsonpath=TEMPLATE`, so that no verb has to read the file.
 pub(crate) fn with_template_inline(
-    mut flags: Flags,
+    mut flags: Parsed,
     has_tables: bool,
     workspace: &Workspace,
-) -> Result<Flags, Failure> {
+) -> Result<Parsed, Failure> {
     let named = TemplateFileFlags::from_parsed(&flags);
     // A format cannot have its template twice.
     if let Some(output) = named.output.get().filter(|output| output.contains('='))

@@ -16,8 +16,6 @@ use super::flags::{Text, flags};
 use super::manifests::{self, FileFlags, Manifest};
 use super::session::Session;
 
-pub use crate::compat::resources::*;
-
 /// Kubernetes kinds that podlab lacks, so that the error can tell them from kinds that do not
 /// exist.
 const NOT_MODELLED: [(&str, &str); 3] = [

@@ -31,7 +31,6 @@
 //! | [`server`] | logs, exec, attach, metrics |
 
 pub mod backoff;
-mod compat;
 pub mod config;
 pub mod configuration;
 pub mod container;
@@ -54,7 +53,6 @@ pub mod status;
 pub mod trace_path;
 pub mod volume;
 
-pub use compat::*;
 pub use config::{Delays, KubeletConfig, Limits, NodeInfo, NodeNetwork};
 pub use configuration::KubeletConfiguration;
 pub use host::Host;

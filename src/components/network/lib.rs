@@ -16,7 +16,6 @@
 //! [`balancer`] are the optional load-balancer and ingress controllers.
 
 pub mod balancer;
-mod compat;
 pub mod dns;
 pub mod endpoint;
 pub mod load;
@@ -43,5 +42,3 @@ pub use policies::Policies;
 pub use proxy::{BlockReason, Choice, ConnectionSource, Mode, ProxySpec, Route};
 pub use removed_endpoints::RemovedEndpoint;
 pub use verdict::{Denial, Direction, Flow};
-
-pub use compat::*;

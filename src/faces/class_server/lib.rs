@@ -14,7 +14,6 @@
 
 mod api;
 pub mod client;
-mod compat;
 pub mod database;
 mod deadlines;
 mod entrance;

@@ -12,8 +12,7 @@ use podlab_engine::SortedMap;
 use podlab_lab::referring::SaveFolder;
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_scenario::Folder;
-use podlab_scenario::folder::{EntryKind, FileStore, FolderEntry, FolderProblem};
-use podlab_scenario::links::{self, BrokenLink, Links};
+use podlab_scenario::folder::{BrokenLink, EntryKind, FileStore, FolderEntry, FolderProblem};
 
 use super::failure::Failure;
 use super::files::{broken_link, folder_of, read_file};
@@ -33,8 +32,7 @@ pub(super) fn open_with(path: &Path, visits: Option<Visits>) -> Result<Folder, F
     let root = root.ok_or_else(|| Failure::input(format!("{name}: {problem}")))?;
 
     let disk = Arc::new(Disk { root, visits });
-    let folder = Folder::new(if name == "." { "" } else { &name }, Arc::<Disk>::clone(&disk));
-    Ok(links::with_links(folder, disk))
+    Ok(Folder::new(if name == "." { "" } else { &name }, disk))
 }
 
 /// Whether `path` is a link to a folder that the way from `top` to it has already passed, or to one
@@ -184,9 +182,7 @@ impl FileStore for Disk {
         let mut files = [in_real_folder, given.canonicalize()].into_iter().flatten();
         files.any(|file| git_rules::is_ignored(&file).unwrap_or(true))
     }
-}
 
-impl Links for Disk {
     fn is_link(&self, path: &str) -> bool {
         self.root.join(path).is_symlink()
     }

@@ -10,9 +10,6 @@ use podlab_session::Language;
 
 use super::failure::Failure;
 
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use super::compat::kubeconfig_file;
-
 type Lookup = fn(&str) -> Option<String>;
 
 static REPLACEMENT: OnceLock<Lookup> = OnceLock::new();

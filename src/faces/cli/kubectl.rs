@@ -19,9 +19,6 @@ use super::failure::Failure;
 use super::files::{read_bytes, read_stdin_text, too_large};
 use super::{args, sources};
 
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use super::compat::kubectl;
-
 /// A command that goes on for ever (`get -w`, `logs -f`) is ended after this much simulated time.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 

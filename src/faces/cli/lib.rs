@@ -17,7 +17,6 @@ mod check;
 pub mod class;
 mod cleanup;
 mod command_line;
-pub mod compat;
 pub mod completions;
 mod console;
 mod course_folder;
@@ -261,7 +260,7 @@ fn dispatch(
         Command::Replay(args) => replay::replay(&args, language),
         Command::Grade(args) => grade::grade(&args, own_words, out),
         Command::GradeOne => grade_process::grade_one(out),
-        Command::Report(args) => report::report(&args, report::Packed::ThoseRead, out),
+        Command::Report(args) => report::report(&args, out),
         Command::ReportReads => report_process::print_reads(),
         Command::Classroom(args) => class::classroom::classroom(&args, own_words, out),
         Command::Teach(args) => class::teach::teach(&args, language, out),

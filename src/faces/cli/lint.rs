@@ -10,7 +10,6 @@ use podlab_engine::Sort;
 use podlab_explain::diagnosis::TEXTS;
 use podlab_scenario::Scenario;
 use podlab_scenario::course::{self, Course};
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::killercoda::Converted;
 use podlab_scenario::lint::course::{Placed, lint_course, misspelt_needs, unknown_reviews};
 use podlab_scenario::lint::story::warning;
@@ -96,7 +95,7 @@ fn unknown_reasons(file: &LessonFile) -> Vec<Finding> {
             .any(|it| it.english.lines().any(|line| line.starts_with(&format!("{reason} ="))))
     };
 
-    let reasons = ScenarioSpec::of(&lesson).leaves.iter().enumerate();
+    let reasons = lesson.spec().leaves.iter().enumerate();
     let findings = reasons.filter(|(_, reason)| !is_known(reason)).map(|(index, reason)| {
         let message = format!("{reason} is not a reason that `why` reports");
         Finding {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::pane::home::scenarios::subject_heading;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::course::Course;

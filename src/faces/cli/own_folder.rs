@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::outgoing::OutgoingFile;
 use podlab_import::as_written;
 use podlab_lab::referring::SaveFolder;

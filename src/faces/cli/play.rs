@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::lab::playback::Audience;
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use podlab_model::text::Encoding;
 use podlab_scenario::LanguageTag;
-use podlab_scenario::spec::Solution;
+use podlab_scenario::format::Solution;
 use podlab_session::Session;
 use podlab_tui::author_pane::AuthorMode;
 

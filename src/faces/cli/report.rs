@@ -26,20 +26,12 @@ pub struct Report {
     pub sharing: SharingOptions,
 }
 
-/// Which of the learner's own files keep their content in a report.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Packed {
-    ThoseRead,
-    /// For another program than podlab, which cannot start a copy of itself for the replay.
-    All,
-}
-
-pub(super) fn report(args: &Report, packed: Packed, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(super) fn report(args: &Report, out: &mut dyn Write) -> Result<u8, Failure> {
     let source = attempt_file::locate(args.attempt.as_deref(), AttemptFolder::path_to_report)?;
     let mut attempt = attempt_file::parse(&source)?;
     args.sharing.check_scenario(&attempt.scenario)?;
 
-    let needs_replay = packed == Packed::ThoseRead && attempt.inputs().next().is_some();
+    let needs_replay = attempt.inputs().next().is_some();
     let findings = needs_replay.then(|| replay(&attempt)).transpose()?;
     let has_emptied_files =
         findings.as_ref().is_some_and(|it| empty_unread_files(&mut attempt, it));

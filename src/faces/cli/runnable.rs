@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_import::as_written::{self, Experiment, Machines, Way, is_for_kubectl};
 use podlab_model::yaml;
 use podlab_scenario::bundle::is_lesson;

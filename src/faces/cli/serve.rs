@@ -43,8 +43,8 @@ const DISK_MICROS: u64 = 200;
 /// kubeconfig not be written.
 pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut scenario = scenario(args)?;
-    let file = Arc::make_mut(&mut Arc::make_mut(&mut scenario).file);
-    file.spec.cluster.signing_key = Some(token_key::generate()?);
+    let signing_key = token_key::generate()?;
+    Arc::make_mut(&mut scenario).edit(|spec| spec.cluster.signing_key = Some(signing_key));
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     // There is no screen here on which to look back, and what old checkpoints hold grows with every
     // write.
@@ -122,8 +122,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     spec.check().map_err(Failure::input)?;
     let mut scenario = bare::scenario(&spec).map_err(Failure::input)?;
     if is_like_kind {
-        Arc::make_mut(&mut scenario.file).spec.settle.0 =
-            SimDuration::from_secs(ADDON_SECONDS.into());
+        scenario.edit(|spec| spec.settle.0 = SimDuration::from_secs(ADDON_SECONDS.into()));
     }
     Ok(Arc::new(scenario))
 }
@@ -153,7 +152,7 @@ fn starting_now(scenario: Arc<Scenario>) -> Arc<Scenario> {
         return scenario;
     }
     let mut scenario = Scenario::clone(&scenario);
-    Arc::make_mut(&mut scenario.file).spec.cluster.born = Some(start_time(0));
+    scenario.edit(|spec| spec.cluster.born = Some(start_time(0)));
     Arc::new(scenario)
 }
 

@@ -30,7 +30,6 @@
 pub mod app;
 pub mod capture;
 mod cells;
-pub mod compat;
 pub mod event;
 pub mod hit;
 mod matrix;

@@ -2,7 +2,6 @@
 //! file.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -127,7 +126,7 @@ pub fn scenario(cluster: &ClusterSpec) -> Result<Scenario, ClusterFileError> {
 
     let mut scenario = load("cluster", &text.to_string())?;
     // Restore the parts of the spec that the scenario format does not carry.
-    Arc::make_mut(&mut scenario.file).spec.cluster.clone_from(cluster);
+    scenario.edit(|spec| spec.cluster.clone_from(cluster));
     Ok(scenario)
 }
 

@@ -19,7 +19,6 @@ pub mod authority;
 pub mod bare;
 mod channels;
 mod client_clock;
-mod compat;
 pub mod component_status;
 pub mod crypto;
 pub mod documents;
@@ -54,9 +53,6 @@ pub mod users;
 mod wall_clock;
 
 pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query, rendering};
-
-#[expect(deprecated, reason = "the released path has to resolve")]
-pub use compat::gate;
 
 #[cfg(test)]
 podlab_guests::link!();

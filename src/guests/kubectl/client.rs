@@ -230,9 +230,7 @@ impl Client {
                     fail(&format!("open {file}: {}", error.to_string().to_lowercase()), ctx)
                 })?;
             }
-            Asked::Edit { .. } | Asked::Ssh { .. } => {
-                unreachable!("a process starts its editor itself, and ssh is a program")
-            }
+            Asked::Edit { .. } => unreachable!("a process starts its editor itself"),
             Asked::Exit { code } => {
                 let error = std::mem::take(&mut self.last_error);
                 self.send(ToServer::Exit { code, error }, ctx);

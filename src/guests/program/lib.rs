@@ -4,7 +4,6 @@
 mod admission;
 mod builtin_server;
 mod calls;
-mod compat;
 mod control_signal;
 mod data_server;
 mod dependency;

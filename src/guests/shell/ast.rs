@@ -307,8 +307,21 @@ pub enum Operation {
     Upper(bool),
     /// `${x,,}`; only the first letter when the flag says so.
     Lower(bool),
+    /// `${x~~}`, `${x^^pattern}` and the like.
+    ChangeCase {
+        /// `^`, `,` or `~`.
+        sign: char,
+        /// Otherwise only the first character changes.
+        is_all: bool,
+        /// The characters that change. An empty pattern matches all.
+        pattern: Word,
+    },
     /// `${x@Q}`: quoted for reuse as input.
     Quoted,
+    /// `${x@a}`, or another of [`LETTERS`](crate::transform::LETTERS) after the `@`.
+    Transform(char),
+    /// `${!x@}`: the names of the variables that begin with `x`.
+    Names,
 }
 
 /// Whether an empty value counts as unset.

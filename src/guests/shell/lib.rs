@@ -22,7 +22,6 @@ pub mod ast;
 mod attributes;
 mod bash_state;
 pub mod builtin;
-mod compat;
 pub mod compound;
 mod compound_lines;
 mod conditional;

@@ -7,7 +7,7 @@ use super::ast::{Colon, Name, Operation, Parameter, Part, Quotes, Word};
 use super::expand::{Expander, Pause, Piece, PieceKind};
 use super::state::{State, Subscript};
 use super::string_ops::substring;
-use super::transform::{self, Transform};
+use super::transform;
 
 impl Expander<'_, '_> {
     /// Expands a parameter; `$@` and arrays give several pieces.
@@ -120,8 +120,8 @@ impl Expander<'_, '_> {
         }
 
         // What is not set is not quoted either.
-        let is_quoting = *operation == Operation::Quoted
-            || matches!(Transform::of(operation), Some(Transform::Letter('A' | 'K' | 'k')));
+        let is_quoting =
+            matches!(operation, Operation::Quoted | Operation::Transform('A' | 'K' | 'k'));
         if value.is_none() && is_quoting {
             return Ok(vec![Piece::expanded("", quotes)]);
         }
@@ -154,9 +154,7 @@ impl Expander<'_, '_> {
                 .into_iter()
                 .map(|(subscript, _)| subscript_text(subscript))
                 .collect(),
-            (_, Name::Elements(prefix, _))
-                if Transform::of(operation) == Some(Transform::Names) =>
-            {
+            (_, Name::Elements(prefix, _)) if *operation == Operation::Names => {
                 let set = self
                     .state
                     .variables
@@ -211,7 +209,7 @@ impl Expander<'_, '_> {
             if *operation == Operation::Keys {
                 return Ok(vec![Piece::expanded(values.join(" "), quotes)]);
             }
-            if Transform::of(operation) == Some(Transform::Names) {
+            if *operation == Operation::Names {
                 return Ok(vec![Piece::expanded(values.concat(), quotes)]);
             }
         }
@@ -343,10 +341,6 @@ impl Expander<'_, '_> {
         operation: &Operation,
     ) -> Result<String, Pause> {
         self.state.effort += value.len();
-        if let Some(transform) = Transform::of(operation) {
-            return self.transformed(name, value, transform);
-        }
-
         Ok(match operation {
             Operation::TrimPrefix(extent, word) => self.without_prefix(value, word, *extent)?,
             Operation::TrimSuffix(extent, word) => self.without_suffix(value, word, *extent)?,
@@ -377,7 +371,11 @@ impl Expander<'_, '_> {
             Operation::Lower(true) => {
                 map_first_char(&value, |first| first.to_lowercase().collect())
             }
+            Operation::ChangeCase { sign, is_all, pattern } => {
+                self.with_changed_case(&value, *sign, *is_all, pattern)?
+            }
             Operation::Quoted => transform::quoted(&value),
+            Operation::Transform(letter) => self.transformed(name, value, *letter)?,
             _ => value,
         })
     }

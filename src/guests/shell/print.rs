@@ -4,7 +4,6 @@
 //! typed. The meaning is the same.
 
 use crate::ast::*;
-use crate::transform::Transform;
 
 const INDENT: &str = "    ";
 
@@ -394,21 +393,12 @@ fn parameter(parameter: &Parameter, quotes: Quotes, next: Option<&Part>) -> Stri
         if text.starts_with(|c: char| c.is_alphanumeric() || c == '_'));
     let is_short = name.len() == 1 || matches!(parameter.name, Name::Variable(_));
 
-    match (Transform::of(&parameter.operation), &parameter.name) {
-        (Some(Transform::Names), Name::Elements(prefix, is_joined)) => {
-            return format!("${{!{prefix}{}}}", if *is_joined { '*' } else { '@' });
-        }
-        (Some(Transform::Letter(letter)), _) => return format!("${{{name}@{letter}}}"),
-        (Some(Transform::Case { sign, is_all, pattern }), _) => {
-            let signs = sign.to_string().repeat(1 + usize::from(is_all));
-            return format!("${{{name}{signs}{}}}", word(pattern));
-        }
-        _ => {}
-    }
-
     let operation = match &parameter.operation {
         Operation::Value if is_short && !goes_on => return format!("${name}"),
-        Operation::Indirect | Operation::Keys => return format!("${{!{name}}}"),
+        Operation::Names if let Name::Elements(prefix, is_joined) = &parameter.name => {
+            return format!("${{!{prefix}{}}}", if *is_joined { '*' } else { '@' });
+        }
+        Operation::Indirect | Operation::Keys | Operation::Names => return format!("${{!{name}}}"),
         Operation::Length => return format!("${{#{name}}}"),
         Operation::Value => String::new(),
         Operation::Default(colon, text) => fallback(*colon, '-', text, quotes),
@@ -430,7 +420,11 @@ fn parameter(parameter: &Parameter, quotes: Quotes, next: Option<&Part>) -> Stri
         }
         Operation::Upper(is_first) => "^".repeat(2 - usize::from(*is_first)),
         Operation::Lower(is_first) => ",".repeat(2 - usize::from(*is_first)),
+        Operation::ChangeCase { sign, is_all, pattern } => {
+            sign.to_string().repeat(1 + usize::from(*is_all)) + &word(pattern)
+        }
         Operation::Quoted => "@Q".to_owned(),
+        Operation::Transform(letter) => format!("@{letter}"),
     };
     format!("${{{name}{operation}}}")
 }

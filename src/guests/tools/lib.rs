@@ -10,7 +10,6 @@
 pub mod allocate;
 mod awk;
 pub mod basics;
-mod compat;
 pub mod copy_move;
 pub mod date;
 mod date_input;
@@ -52,7 +51,7 @@ mod whole_input;
 
 #[cfg(fuzzing)]
 pub use awk::compile_program as compile_awk;
-pub use compat::filter;
+pub use filters::sed::Sed;
 pub use run::ToolProcess;
 
 pub use table::COMMANDS;

@@ -6,7 +6,6 @@
 //! Reading order: `word`, `call`, `write`, `download`.
 
 mod call;
-pub mod compat;
 pub mod download;
 mod word;
 mod write;

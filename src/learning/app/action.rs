@@ -9,6 +9,7 @@ use podlab_model::Kind;
 
 use crate::key::KeyEvent;
 use crate::pane::home::choices::Choice;
+use crate::tab::Tab;
 use crate::topology_item::TopologyItem;
 
 /// A change of the panes in a terminal.
@@ -247,6 +248,12 @@ pub enum View {
     Dns,
     /// The path of one request through the network.
     Route,
+    // The tabs that only the dashboard has. They are not in `Self::all`.
+    Timeline,
+    Prevent,
+    Results,
+    Source,
+    More,
 }
 
 impl View {
@@ -294,6 +301,11 @@ impl View {
             Self::Services => "view-services",
             Self::Dns => "view-dns",
             Self::Route => "view-route",
+            Self::Timeline => Tab::Timeline.caption(),
+            Self::Prevent => Tab::Prevent.caption(),
+            Self::Results => Tab::Results.caption(),
+            Self::Source => Tab::Source.caption(),
+            Self::More => Tab::More.caption(),
         }
     }
 
@@ -321,6 +333,11 @@ impl View {
             Self::Services => "wiring",
             Self::Dns => "dns",
             Self::Route => "route",
+            Self::Timeline => "history",
+            Self::Prevent => "prevent",
+            Self::Results => "results",
+            Self::Source => "source",
+            Self::More => "more",
         }
     }
 

@@ -11,7 +11,7 @@ use podlab_session::hall::Hall;
 use podlab_session::{Cluster, Session};
 
 use crate::class::ClassLink;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::lesson_list::LessonList;

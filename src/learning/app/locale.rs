@@ -119,60 +119,41 @@ impl Locale {
         debug_assert!(false, "there is no text \"{id}\"");
         id.to_owned()
     }
-}
 
-/// The methods of [`Locale`] that the faces use and the library does not export.
-pub trait LocaleExt {
-    fn in_language(&self, language: Language) -> Self;
-
-    /// The language in which the learner wants to read lessons.
-    fn tag(&self) -> LanguageTag;
-
-    /// An author's text, which may be written in any language.
-    fn read<'t>(&self, text: &'t Text) -> &'t str;
-
-    /// The language after this one, for a key that goes through all of them.
-    fn next_language(&self) -> Language;
-
-    /// The same for values that are all text.
-    fn sentence(&self, id: &str, values: &[(&'static str, &str)]) -> String;
-
-    /// Sets the language in which lessons are read while podlab's own words are English.
-    fn prefer(&mut self, tag: LanguageTag);
-
-    /// Chooses between the wordings for a web page and those for a terminal.
-    fn set_for_page(&mut self, is_for_page: bool);
-}
-
-impl LocaleExt for Locale {
-    fn in_language(&self, language: Language) -> Self {
+    pub fn in_language(&self, language: Language) -> Self {
         Self { is_for_page: self.is_for_page, preferred: self.preferred, ..Self::new(language) }
     }
 
-    fn tag(&self) -> LanguageTag {
+    /// The language in which the learner wants to read lessons.
+    pub fn tag(&self) -> LanguageTag {
         if self.language == Language::English { self.preferred } else { self.language.into() }
     }
 
-    fn read<'t>(&self, text: &'t Text) -> &'t str {
+    /// An author's text, which may be written in any language.
+    pub fn read<'t>(&self, text: &'t Text) -> &'t str {
         self.tag().read(text)
     }
 
-    fn next_language(&self) -> Language {
+    /// The language after this one, for a key that goes through all of them.
+    pub fn next_language(&self) -> Language {
         let all = Language::ALL;
         let here = all.iter().position(|language| *language == self.language).unwrap_or(0);
         all[(here + 1) % all.len()]
     }
 
-    fn sentence(&self, id: &str, values: &[(&'static str, &str)]) -> String {
+    /// The same for values that are all text.
+    pub fn sentence(&self, id: &str, values: &[(&'static str, &str)]) -> String {
         let values: Vec<_> = values.iter().map(|&(name, value)| (name, value.into())).collect();
         self.with(id, &values)
     }
 
-    fn prefer(&mut self, tag: LanguageTag) {
+    /// Sets the language in which lessons are read while podlab's own words are English.
+    pub fn prefer(&mut self, tag: LanguageTag) {
         self.preferred = tag;
     }
 
-    fn set_for_page(&mut self, is_for_page: bool) {
+    /// Chooses between the wordings for a web page and those for a terminal.
+    pub fn set_for_page(&mut self, is_for_page: bool) {
         self.is_for_page = is_for_page;
     }
 }

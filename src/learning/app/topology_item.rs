@@ -17,23 +17,13 @@ pub enum TopologyItem {
     Pod(ObjectKey),
 }
 
-/// The methods of [`TopologyItem`] that the faces use and the library does not export.
-pub trait TopologyItemExt {
-    fn of_pod(pod: &Pod) -> Self;
-
-    /// The API object of an item: the object itself, or the Lease of a component.
-    fn key(&self) -> Option<ObjectKey>;
-
-    /// Its name as a target in the fault palette.
-    fn target(&self) -> String;
-}
-
-impl TopologyItemExt for TopologyItem {
-    fn of_pod(pod: &Pod) -> Self {
+impl TopologyItem {
+    pub fn of_pod(pod: &Pod) -> Self {
         Self::Pod(ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()))
     }
 
-    fn key(&self) -> Option<ObjectKey> {
+    /// The API object of an item: the object itself, or the Lease of a component.
+    pub fn key(&self) -> Option<ObjectKey> {
         match self {
             Self::Pod(key) => Some(key.clone()),
             Self::Node(name) => Some(ObjectKey::new(Kind::Node, "", &**name)),
@@ -46,7 +36,8 @@ impl TopologyItemExt for TopologyItem {
         }
     }
 
-    fn target(&self) -> String {
+    /// Its name as a target in the fault palette.
+    pub fn target(&self) -> String {
         match self {
             Self::Pod(key) => key.name.to_string(),
             Self::Node(name) => name.to_string(),

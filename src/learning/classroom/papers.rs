@@ -88,8 +88,9 @@ pub fn common_option(class: &Class, attempt: &SeatAttempt, step: usize, option: 
         let (own, common) = (&own?.options, &common?.options);
 
         // A paper either has the same options in another order, or other words in the same places.
-        let is_shuffled = own.iter().all(|text| common.contains(text));
-        common.iter().position(|text| is_shuffled && Some(text) == own.get(option))
+        let is_shuffled = own.iter().all(|mine| common.iter().any(|other| other.say == mine.say));
+        let chosen = own.get(option).map(|choice| &choice.say);
+        common.iter().position(|other| is_shuffled && Some(&other.say) == chosen)
     };
     moved().unwrap_or(option)
 }

@@ -9,10 +9,10 @@ use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::class_exam::is_class_exam;
 use super::format::GoalPart;
+pub use super::format::Task;
+use super::format::{Duration, Predict, Step};
 use super::goal::Verdict;
 use super::lesson::Lesson;
-pub use super::spec::Task;
-use super::spec::{Duration, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss};
 use super::text::Text;
 use super::unmet::Unmet;

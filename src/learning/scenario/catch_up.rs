@@ -39,7 +39,7 @@ impl CatchUp {
     /// The way to a step, if each goal before it has a `solution` in its own step.
     #[must_use]
     pub fn as_written(scenario: &Scenario, step: usize) -> Option<Self> {
-        let before = scenario.format.steps.get(..step)?;
+        let before = scenario.spec().steps.get(..step)?;
         let is_whole = before.iter().all(|step| step.goal.is_none() || !step.solution.is_empty());
         is_whole.then(|| Self::new(scenario, before.iter().map(|step| &step.solution)))
     }

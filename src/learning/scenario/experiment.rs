@@ -68,7 +68,7 @@ pub(crate) struct Defaults {
 /// Whether its file has no `steps` at all.
 #[must_use]
 pub fn is_stepless(scenario: &Scenario) -> bool {
-    scenario.format.defaults.is_some()
+    scenario.spec().defaults.is_some()
 }
 
 /// Like [`is_stepless`], for the text of a scenario file that need not load.
@@ -84,7 +84,7 @@ pub fn is_stepless_text(text: &str) -> bool {
 /// Whether its result is what its timeline does, since there is no goal to reach.
 #[must_use]
 pub fn is_experiment(scenario: &Scenario) -> bool {
-    let spec = &scenario.format;
+    let spec = scenario.spec();
     let has_entries = spec.timeline.iter().any(|entry| !entry.at.is_before_arrival);
     is_stepless(scenario) || has_entries && !has_task(spec) && excess(&spec.timeline).is_none()
 }
@@ -102,7 +102,7 @@ pub fn is_watched(lesson: &Lesson, elapsed: SimDuration) -> bool {
         Deed::Break(failure) => schedule.time_of(index) + failure.lasts.unwrap_or_default(),
         _ => schedule.time_of(index),
     });
-    let end = match lesson.scenario().format.duration {
+    let end = match lesson.scenario().spec().duration {
         Some(span) => Some(schedule.paused_for() + span.0),
         None => ends.max().map(|last| last + AFTERMATH),
     };
@@ -112,7 +112,7 @@ pub fn is_watched(lesson: &Lesson, elapsed: SimDuration) -> bool {
 /// Whether its timeline has results to show: it is an experiment, or a lesson with named failures.
 #[must_use]
 pub fn has_results(scenario: &Scenario) -> bool {
-    let spec = &scenario.format;
+    let spec = scenario.spec();
     let has_failure =
         spec.timeline.iter().any(|it| it.failure.is_some() && !it.at.is_before_arrival);
     is_experiment(scenario)
@@ -134,7 +134,7 @@ pub fn text_to_edit(scenario: &Scenario) -> String {
 /// that a goal was meant.
 #[must_use]
 pub fn is_only_read(scenario: &Scenario) -> bool {
-    let spec = &scenario.format;
+    let spec = scenario.spec();
     let has_help = !spec.solutions.is_empty()
         || !spec.wrong.is_empty()
         || spec.steps.iter().any(|step| !step.hints.is_empty());

@@ -3,13 +3,13 @@
 //! Paths are relative, with `/` between their parts; `""` and `"."` are the folder itself.
 
 use std::fmt;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::limits::FOLDER_ENTRIES;
 use podlab_model::text::{self, NotText};
 
-use crate::links::Links;
 use crate::own_files::gitignore::{self, Rules};
 
 /// Where the files of a [`Folder`] are kept. Its paths have no empty part, no `.` and no `..`.
@@ -38,6 +38,26 @@ pub trait FileStore: Send + Sync {
         }
         false
     }
+
+    /// Whether the path is a symbolic link. Only a disk has links.
+    fn is_link(&self, _path: &str) -> bool {
+        false
+    }
+
+    /// The path behind all links. `None` in a store that cannot contain links.
+    fn real_path(&self, _path: &str) -> Option<PathBuf> {
+        None
+    }
+
+    /// The links directly in a folder that are named like a manifest and have no target.
+    fn broken_manifests(&self, _folder: &str) -> Vec<BrokenLink> {
+        Vec::new()
+    }
+}
+
+pub struct BrokenLink {
+    pub name: String,
+    pub reason: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +116,6 @@ pub struct Folder {
     name: String,
     /// The folder of the course that it is a part of.
     pub(crate) course: Option<Arc<Self>>,
-    pub(crate) links: Option<Arc<dyn Links>>,
 }
 
 impl fmt::Debug for Folder {
@@ -113,7 +132,6 @@ impl Folder {
             root: String::new(),
             name: name.trim_end_matches('/').to_owned(),
             course: None,
-            links: None,
         }
     }
 
@@ -141,6 +159,29 @@ impl Folder {
             Some(inner) => join(&self.name, &inner),
             None => path.to_owned(),
         }
+    }
+
+    pub(crate) fn is_link(&self, path: &str) -> bool {
+        normalize(path).is_some_and(|path| self.store.is_link(&join(&self.root, &path)))
+    }
+
+    /// `None` in a folder that cannot contain links.
+    pub(crate) fn real_path(&self, path: &str) -> Option<PathBuf> {
+        self.store.real_path(&join(&self.root, &normalize(path)?))
+    }
+
+    /// The broken links to manifests directly in `parent`, which [`Self::entries`] omits.
+    #[must_use]
+    pub fn broken_manifests(&self, parent: &str) -> Vec<FolderError> {
+        let Some(inner) = normalize(parent) else { return Vec::new() };
+        let mut broken = self.store.broken_manifests(&join(&self.root, &inner));
+        broken.stable_sort_by(|one, other| one.name.cmp(&other.name));
+
+        let errors = broken.into_iter().map(|link| FolderError {
+            path: self.display(&join(parent, &link.name)),
+            problem: FolderProblem::Unreadable(link.reason),
+        });
+        errors.collect()
     }
 
     #[must_use]

@@ -5,9 +5,8 @@ use std::sync::Arc;
 
 use podlab_model::Kind;
 
-use super::format;
+use super::format::{self, Hint, ScenarioSpec};
 use super::goal::{Expression, ExpressionError};
-use super::spec::{Hint, ScenarioSpec};
 
 #[derive(Clone, Debug, Default)]
 pub struct Goals {
@@ -39,20 +38,16 @@ pub struct GoalError {
 impl Goals {
     #[must_use]
     pub fn compile(spec: &ScenarioSpec) -> Self {
-        Self::compile_with(spec, &[])
-    }
-
-    /// A goal that has `parts` is compiled from these, so that an error has its place in the file.
-    pub(super) fn compile_with(spec: &ScenarioSpec, written: &[format::Step]) -> Self {
         let mut goals = Self::default();
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             let mut compiled = StepGoals::default();
             if let Some(goal) = &step.goal {
-                let whole = written.get(index).and_then(|step| step.goal.as_ref());
-                compiled.expr = match whole.filter(|goal| !goal.parts.is_empty()) {
-                    Some(whole) => goals.compile_parts(&at, whole),
-                    None => goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr),
+                // With `parts`, each is compiled alone, so that an error has its place in the file.
+                compiled.expr = if goal.parts.is_empty() {
+                    goals.compile_expression(&format!("{at}/goal/expr"), &goal.expr)
+                } else {
+                    goals.compile_parts(&at, goal)
                 };
                 let always = goal.always.as_ref();
                 compiled.always = always.and_then(|always| {
@@ -77,16 +72,13 @@ impl Goals {
             goals.wrong.push(compiled);
         }
 
-        goals
-    }
-
-    pub(super) fn compile_checks(&mut self, timeline: &[format::TimelineEntry]) {
-        for (index, entry) in timeline.iter().enumerate() {
+        for (index, entry) in spec.timeline.iter().enumerate() {
             if let Some(check) = &entry.check {
                 let pointer = format!("/spec/timeline/{index}/check");
-                self.compile_expression(&pointer, &check.expression());
+                goals.compile_expression(&pointer, &check.expression());
             }
         }
+        goals
     }
 
     fn compile_parts(&mut self, step: &str, goal: &format::Goal) -> Option<Arc<Expression>> {

@@ -9,6 +9,7 @@ use podlab_model::Pod;
 
 use super::before_after::States;
 use super::board::{self, Checks};
+use super::format::{Goal, Predict, Step};
 use super::goal::{ObservedObjects, Verdict};
 use super::host::Hosts;
 use super::lesson_action::LessonAction;
@@ -17,7 +18,6 @@ use super::pages::{PageAction, PageProgress};
 use super::scenario::Scenario;
 use super::schedule::Schedule;
 use super::setback::Deletions;
-use super::spec::{Goal, Predict, Step};
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
 use super::step_scripts::StepScripts;
 use super::teaching;

@@ -9,8 +9,9 @@ pub enum LessonAction {
     Advance,
     /// Answers the question of the present step with this option, from 0.
     Answer(usize),
+    /// Shows the next hint.
     Hint,
-    /// Answers the question of the [shown](crate::Lesson::shown) step, whose goal is reached
+    /// Answers the question of the shown step, whose goal is reached
     /// already.
     AnswerLate(usize),
     /// Leaves the shown step, whose goal is reached already.
@@ -19,7 +20,9 @@ pub enum LessonAction {
     HandIn,
     /// Answers a question of an exam, in place of an earlier answer. Both count from 0.
     Choose {
+        /// The question.
         step: usize,
+        /// The chosen option.
         option: usize,
     },
     /// Sets or removes the flag of a task of an exam.
@@ -27,6 +30,7 @@ pub enum LessonAction {
 }
 
 impl LessonAction {
+    /// The input that records it.
     #[must_use]
     pub fn to_input(self) -> Input {
         Input::Note(match self {
@@ -41,6 +45,7 @@ impl LessonAction {
         })
     }
 
+    /// The action that an input records, if any.
     #[must_use]
     pub fn of_input(input: &Input) -> Option<Self> {
         let Input::Note(note) = input else { return None };

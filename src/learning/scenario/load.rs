@@ -11,9 +11,8 @@ use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
 use super::bundle::references::Unbundled;
-pub use super::compat::LoadError;
-use super::compat::errata;
 use super::diagnosis::{self, BadValue, Diagnosis};
+use super::errata;
 use super::folder::Folder;
 use super::format::{self, ScenarioFile, ScenarioSpec, TimelineEntry};
 use super::goals::GoalError;
@@ -27,8 +26,33 @@ use super::secrets::SecretValues;
 use super::sources::Sources;
 use super::{
     board, borrowed_image, bundle, empty_values, experiment, exported_manifest, limits, notes,
-    pages, size, spec, timeline_rules, variant,
+    pages, size, timeline_rules, variant,
 };
+
+/// Why a text is not a scenario.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{file}:{line}:{column}: {message}{}", .hint.as_ref().map(|hint| format!("\n  {hint}")).unwrap_or_default())]
+pub struct LoadError {
+    /// The file that has the mistake.
+    pub file: String,
+    /// From 1.
+    pub line: usize,
+    /// From 1, in characters.
+    pub column: usize,
+    /// Where in the document: `spec.steps[0].goal`.
+    pub path: String,
+    /// What is wrong.
+    pub message: String,
+    /// How to correct it.
+    pub hint: Option<String>,
+}
+
+impl From<LoadFailure> for LoadError {
+    fn from(failure: LoadFailure) -> Self {
+        let LoadFailure { file, line, column, path, message, hint, .. } = failure;
+        Self { file, line, column, path, message, hint }
+    }
+}
 
 /// Parses a scenario and compiles its expressions; `file` is the name in error messages.
 ///
@@ -63,7 +87,7 @@ pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
 
 fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
     check_goals(&scenario)?;
-    if let Some(small) = &scenario.format.small {
+    if let Some(small) = &scenario.spec().small {
         let small = small.of(&scenario)?;
         check_goals(&small).map_err(|error| size::in_small_size(&scenario, error))?;
     }
@@ -128,7 +152,7 @@ pub(super) fn from_document(
 
     // Earlier releases have played such files, so a stored text is not held to this.
     empty_values::refuse(&document, &scenario.origins)?;
-    if let Some(flaw) = limits::too_long_a_past(&scenario.format) {
+    if let Some(flaw) = limits::too_long_a_past(scenario.spec()) {
         return Err(flaw.located(&scenario.origins));
     }
     Ok(scenario)
@@ -311,19 +335,18 @@ fn scenario(
     complete(&file.metadata.name, &mut file.spec, document)
         .map_err(|flaw| flaw.located(&origins))?;
 
-    let played = spec::ScenarioFile::of(file.clone());
-    if let Some(Misfit { pointer, message }) = host::misfit(&played.spec) {
+    if let Some(Misfit { pointer, message }) = host::misfit(&file.spec) {
         return Err(Flaw { pointer, message, hint: None }.located(&origins));
     }
     let Some(shared) = without_notes else {
-        return Ok(Scenario::new(source, Arc::new(origins), played, file.spec));
+        return Ok(Scenario::new(source, Arc::new(origins), file));
     };
 
     // An attempt has only this text, so `vary` has to fit it too.
     first_paper(&origins, &shared)?;
     let text = yaml::write(&shared);
     let (shared, _) = only_document(&source.file, &text, documents(&source.file, &text)?)?;
-    let mut scenario = Scenario::new(shared, Arc::new(origins), played, file.spec);
+    let mut scenario = Scenario::new(shared, Arc::new(origins), file);
     scenario.text_with_notes = Some(source.text);
     Ok(scenario)
 }
@@ -381,7 +404,7 @@ fn complete(name: &str, spec: &mut ScenarioSpec, document: &Value) -> Result<(),
 
     errata::apply(name, spec);
     board::complete(spec)?;
-    format::check_answers(spec)?;
+    format::resolve_answers(spec)?;
     format::complete_steps(spec)?;
     format::number_answer_commands(spec);
     borrowed_image::complete(&mut spec.images, document)?;

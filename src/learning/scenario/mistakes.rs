@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 
+use super::format::WrongAnswer;
 use super::goal::{CachedExpression, Expression, Verdict};
 use super::lesson::Lesson;
-use super::spec::WrongAnswer;
 use super::step_progress::Mistake;
 
 /// The watch for one wrong answer of the scenario.

@@ -7,10 +7,10 @@ use podlab_engine::{SimDuration, SortedSet};
 
 use super::assessment::AssessmentKind;
 use super::command::Command;
+use super::format::Solution;
 use super::run::{Run, RunError};
 use super::scenario::Scenario;
 use super::schedule::cues;
-use super::spec::Solution;
 use super::step_progress::GoalState;
 use super::test::SOLVED_WITHIN;
 use super::text::Language;

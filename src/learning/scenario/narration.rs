@@ -18,7 +18,7 @@ fn label(entry: usize, language: Language) -> String {
 }
 
 fn markdown_of(scenario: &Scenario, entry: usize, language: Language) -> Option<&str> {
-    let written = scenario.written_entry(entry).map(|entry| entry.say.get(language));
+    let written = scenario.spec().timeline.get(entry).map(|entry| entry.say.get(language));
     written.filter(|text| !text.is_empty()).or_else(|| scenario.label(&label(entry, language)))
 }
 
@@ -35,7 +35,7 @@ pub fn of_entry(scenario: &Scenario, entry: usize, language: Language) -> Option
 
 #[must_use]
 pub fn is_narrated(scenario: &Scenario) -> bool {
-    (0..scenario.format.timeline.len()).any(|entry| has_text(scenario, entry))
+    (0..scenario.spec().timeline.len()).any(|entry| has_text(scenario, entry))
 }
 
 /// The first items of the debrief's list, or else its first paragraphs.
@@ -83,7 +83,7 @@ pub fn move_to_labels(scenario: &Scenario, document: &mut Value) {
         entry.remove(FIELD);
     }
 
-    let texts = scenario.format.timeline.iter().map(|entry| &entry.say).enumerate();
+    let texts = scenario.spec().timeline.iter().map(|entry| &entry.say).enumerate();
     for (entry, text) in texts.filter(|(_, text)| **text != Text::Empty) {
         for language in Language::ALL {
             document["metadata"]["labels"][label(entry, language)] = json!(text.get(language));

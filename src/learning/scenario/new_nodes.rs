@@ -21,12 +21,12 @@ pub fn next_spare(scenario: &Scenario, cluster: &Cluster) -> Option<String> {
 
 /// Their names follow those of the timeline's nodes, as if each were one more `addNodes: 1`.
 pub(crate) fn spares(scenario: &Scenario) -> Vec<NodePool> {
-    let cluster = &scenario.format.cluster;
+    let cluster = &scenario.spec().cluster;
     if !scenario.is_free_play() || !can_grow(cluster) {
         return Vec::new();
     }
 
-    let mut taken = SortedSet::from_iter(all(&scenario.format).into_iter().map(|pool| pool.name));
+    let mut taken = SortedSet::from_iter(all(scenario.spec()).into_iter().map(|pool| pool.name));
     taken.extend(cluster.control_plane_names().chain(cluster.worker_names()));
     machines_like(&pool_of(&NewNodes::Count(1), cluster), SPARES, &mut taken)
 }

@@ -15,7 +15,7 @@ const FIELD: &str = "notes";
 /// `None` if the step has none.
 #[must_use]
 pub fn of_step(scenario: &Scenario, step: usize) -> Option<&Text> {
-    scenario.format.steps.get(step).map(|step| &step.notes).filter(|notes| !notes.is_empty())
+    scenario.spec().steps.get(step).map(|step| &step.notes).filter(|notes| !notes.is_empty())
 }
 
 /// The text that a class keeps for its teacher.

@@ -96,7 +96,7 @@ impl Source {
     /// `None` unless the scenario has `vary`.
     #[must_use]
     pub fn varied(exam: &Scenario) -> Option<Self> {
-        let vary = exam.format.vary.clone()?;
+        let vary = exam.spec().vary.clone()?;
         let mut file = document(&exam.text)?;
         file.get_mut("spec")?.as_object_mut()?.remove("vary");
         Some(Self::Varied(file, vary))
@@ -152,7 +152,7 @@ pub fn extra_time_of(document: &Value) -> SimDuration {
 /// no paper and had none, or if `known` has no such paper.
 #[must_use]
 pub fn as_played(known: &Scenario, played: &Scenario) -> Option<String> {
-    let labels = &played.file.metadata.labels;
+    let labels = &played.metadata().labels;
     let paper = match labels.get(PAPER_LABEL) {
         Some(label) => {
             let number = label.parse::<usize>().ok()?.checked_sub(1)?;

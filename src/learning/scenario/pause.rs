@@ -16,7 +16,7 @@ fn label(entry: usize) -> String {
 
 /// The index of the step that an entry of the timeline waits for.
 pub(crate) fn step_of_entry(scenario: &Scenario, entry: usize) -> Option<usize> {
-    let written = scenario.written_entry(entry).and_then(|entry| entry.after_step);
+    let written = scenario.spec().timeline.get(entry).and_then(|entry| entry.after_step);
     let number = written.or_else(|| scenario.label(&label(entry))?.parse().ok())?;
     number.checked_sub(1).filter(|step| *step < scenario.spec().steps.len())
 }

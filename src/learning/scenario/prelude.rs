@@ -19,10 +19,10 @@ use super::words::{Answerer, Word, answer_fault, answerer};
 /// For the first entry that has failed: the cluster is then not the one that the story is about.
 pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), String> {
     let timeline = scenario.spec().timeline.iter().enumerate();
-    let mut entries: Vec<_> = timeline.filter(|(index, _)| scenario.is_early(*index)).collect();
-    entries.stable_sort_by_key(|(_, entry)| Reverse(entry.at));
+    let mut entries: Vec<_> = timeline.filter(|(_, entry)| entry.at.is_before_arrival).collect();
+    entries.stable_sort_by_key(|(_, entry)| Reverse(entry.at.span));
 
-    let length = entries.first().map_or(SimDuration::ZERO, |(_, entry)| entry.at.0);
+    let length = entries.first().map_or(SimDuration::ZERO, |(_, entry)| entry.at.span.0);
     let arrival = cluster.now() + length;
     let mistake = |index: usize, message: &dyn Display| {
         format!("{}: {message}", scenario.place(&format!("/spec/timeline/{index}")))
@@ -31,7 +31,7 @@ pub(super) fn play(scenario: &Scenario, cluster: &mut Cluster) -> Result<(), Str
     let mut failures = SortedMap::new();
 
     for (index, entry) in entries {
-        run_until(scenario, cluster, &mut failures, arrival.saturating_sub(entry.at.0));
+        run_until(scenario, cluster, &mut failures, arrival.saturating_sub(entry.at.span.0));
         let mut inputs = inputs_of(entry, index as u64, scenario);
         if let Some(wanted) = scenario.break_of(index) {
             let begun = TimedFailure::begin(&wanted, index, scenario, cluster);

@@ -15,7 +15,7 @@ use super::bundle::references::Unbundled;
 use super::draw::card::CardDraw;
 use super::experiment::is_late_quota;
 use super::failure::Break;
-use super::format::{self, GoalPart};
+use super::format::{self, Duration, GoalPart, Load, Metadata, ScenarioFile, ScenarioSpec, Step};
 use super::goal::{Expression, breakdown};
 use super::goals::Goals;
 use super::load::LoadError;
@@ -25,7 +25,6 @@ use super::scoring::Scoring;
 use super::secrets::SecretValues;
 use super::size::Size;
 use super::snapshot::Refusal;
-use super::spec::{Duration, Load, ScenarioFile, ScenarioSpec, Step};
 use super::text::Text;
 use super::{assumptions, catalog, setup_command};
 use super::{host, new_nodes, prelude};
@@ -54,13 +53,7 @@ pub struct Scenario {
     pub ignored_files: Option<Vec<String>>,
     /// `None` if no step has notes.
     pub(super) text_with_notes: Option<Arc<str>>,
-    /// The fields that podlab 0.3 had. A program may edit them before it opens a run, for example to
-    /// change the cluster.
-    pub file: Arc<ScenarioFile>,
-    /// All fields, which code reads through [`format::ScenarioSpec::of`].
-    pub(super) format: Arc<format::ScenarioSpec>,
-    /// The `file` that `format` agrees with. Since this holds it too, an edit has to make a copy.
-    file_in_format: Arc<ScenarioFile>,
+    file: Arc<ScenarioFile>,
     /// The place of each value in the text.
     pub spans: Arc<Spans>,
     pub(super) origins: Arc<Origins>,
@@ -79,19 +72,14 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    pub(super) fn new(
-        source: SourceText,
-        origins: Arc<Origins>,
-        file: ScenarioFile,
-        mut format: format::ScenarioSpec,
-    ) -> Self {
-        for step in &mut format.steps {
-            step.picture = std::mem::take(&mut step.picture).or(&format.picture);
+    pub(super) fn new(source: SourceText, origins: Arc<Origins>, mut file: ScenarioFile) -> Self {
+        let ScenarioSpec { steps, picture, .. } = &mut file.spec;
+        for step in steps {
+            step.picture = std::mem::take(&mut step.picture).or(picture);
         }
 
-        let file = Arc::new(file);
-        let hosts = file.spec.steps.iter().filter_map(Step::host);
-        let steps = &format.steps;
+        let steps = &file.spec.steps;
+        let hosts = steps.iter().filter_map(Step::host);
         Self {
             host_names: hosts.map(|host| host.name.clone()).collect(),
             host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
@@ -103,14 +91,25 @@ impl Scenario {
             source: source.file,
             text: source.text,
             text_with_notes: None,
-            file_in_format: Arc::clone(&file),
-            file,
             spans: source.spans,
             origins,
             goals: OnceLock::new(),
             conditions: steps.iter().map(|_| OnceLock::new()).collect(),
-            format: Arc::new(format),
+            file: Arc::new(file),
         }
+    }
+
+    /// Changes what a run plays. The text stays as it is, so an attempt does not record the change.
+    pub fn edit(&mut self, change: impl FnOnce(&mut ScenarioSpec)) {
+        change(&mut Arc::make_mut(&mut self.file).spec);
+        self.forget_derived();
+    }
+
+    fn forget_derived(&mut self) {
+        let steps = &self.file.spec.steps;
+        self.goals = OnceLock::new();
+        self.conditions = steps.iter().map(|_| OnceLock::new()).collect();
+        self.host_scenarios = steps.iter().map(|_| OnceLock::new()).collect();
     }
 
     /// The scenario in that size. Most have only one, and are the same in both.
@@ -118,7 +117,7 @@ impl Scenario {
     /// # Errors
     /// When the small size does not load, which [`load`](crate::load()) rules out.
     pub fn in_size(self: &Arc<Self>, size: Size) -> Result<Arc<Self>, LoadError> {
-        match (&self.format.small, size) {
+        match (&self.spec().small, size) {
             (Some(small), Size::Small) => small.of(self),
             _ => Ok(Arc::clone(self)),
         }
@@ -127,7 +126,7 @@ impl Scenario {
     /// If its story is written as pages, from which its steps are derived.
     #[must_use]
     pub fn pages(&self) -> Option<&Arc<Pages>> {
-        self.format.pages.as_ref()
+        self.spec().pages.as_ref()
     }
 
     #[must_use]
@@ -135,8 +134,11 @@ impl Scenario {
         &self.file.metadata.name
     }
 
-    /// The fields that podlab 0.3 had.
-    // New code reads `format::ScenarioSpec::of`, which has all.
+    #[must_use]
+    pub fn metadata(&self) -> &Metadata {
+        &self.file.metadata
+    }
+
     #[must_use]
     pub fn spec(&self) -> &ScenarioSpec {
         &self.file.spec
@@ -144,48 +146,39 @@ impl Scenario {
 
     #[must_use]
     pub fn goals(&self) -> &Arc<Goals> {
-        self.goals.get_or_init(|| {
-            let mut goals = Goals::compile_with(self.spec(), self.written_steps());
-            goals.compile_checks(&self.format.timeline);
-            Arc::new(goals)
-        })
-    }
-
-    /// The steps with all their fields. The scenario of a host has only its own.
-    fn written_steps(&self) -> &[format::Step] {
-        let steps = self.format.steps.as_slice();
-        self.step_in_exam.map_or(steps, |step| &steps[step..=step])
+        self.goals.get_or_init(|| Arc::new(Goals::compile(self.spec())))
     }
 
     /// The commands of the `setup` of all steps.
     pub(super) fn setups(&self) -> Vec<&String> {
-        self.written_steps().iter().flat_map(|step| &step.setup).collect()
+        self.spec().steps.iter().flat_map(|step| &step.setup).collect()
     }
 
-    fn written_goal(&self, step: usize) -> Option<&format::Goal> {
-        self.written_steps().get(step)?.goal.as_ref()
+    fn goal(&self, step: usize) -> Option<&format::Goal> {
+        self.spec().steps.get(step)?.goal.as_ref()
     }
 
     /// The `parts` of a step's goal; none if it is one expression.
     #[must_use]
     pub fn goal_parts(&self, step: usize) -> &[GoalPart] {
-        self.written_goal(step).map_or(&[], |goal| &goal.parts)
+        self.goal(step).map_or(&[], |goal| &goal.parts)
     }
 
     pub(super) fn scoring(&self, step: usize) -> Scoring {
-        self.written_goal(step).map(|goal| goal.scoring).unwrap_or_default()
+        self.goal(step).map(|goal| goal.scoring).unwrap_or_default()
     }
 
     /// What a step's goal says once its `always` has been false.
     #[must_use]
     pub fn broken_text(&self, step: usize) -> Option<&Text> {
-        self.written_goal(step).map(|goal| &goal.broken).filter(|text| !text.is_empty())
+        self.goal(step).map(|goal| &goal.broken).filter(|text| !text.is_empty())
     }
 
     /// The conditions that a step's goal joins with `&&`.
     pub(super) fn goal_conditions(&self, step: usize) -> &[Arc<Expression>] {
-        let goal = self.spec().steps.get(step).and_then(|step| step.goal.as_ref());
-        let Some((goal, conditions)) = goal.zip(self.conditions.get(step)) else { return &[] };
+        let Some((goal, conditions)) = self.goal(step).zip(self.conditions.get(step)) else {
+            return &[];
+        };
         conditions.get_or_init(|| {
             let sources = breakdown::conditions(&goal.expr);
             sources.iter().flat_map(|source| Expression::compile(source)).map(Arc::new).collect()
@@ -214,19 +207,9 @@ impl Scenario {
     pub(super) fn host_scenario(&self, step: usize) -> Option<&Arc<Self>> {
         let host = self.spec().steps.get(step)?.host()?;
         Some(self.host_scenarios[step].get_or_init(|| {
-            let mut file = ScenarioFile::clone(&self.file);
-            host.narrow(&mut file.spec, step);
-
-            let file = Arc::new(file);
-            Arc::new(Self {
-                file_in_format: Arc::clone(&file),
-                file,
-                goals: OnceLock::new(),
-                conditions: [OnceLock::new()].into(),
-                host_scenarios: [OnceLock::new()].into(),
-                step_in_exam: Some(step),
-                ..self.clone()
-            })
+            let mut own = Self { step_in_exam: Some(step), ..self.clone() };
+            own.edit(|spec| host.narrow(spec, step));
+            Arc::new(own)
         }))
     }
 
@@ -256,21 +239,9 @@ impl Scenario {
         self.origins.written(&self.pointer_in_file(pointer))
     }
 
-    /// An entry of the timeline with all its fields.
-    pub(super) fn written_entry(&self, entry: usize) -> Option<&format::TimelineEntry> {
-        let task = self.step_in_exam.and_then(|step| self.format.steps[step].task.as_ref());
-        let host = task.and_then(|task| task.host.as_ref());
-        host.map_or(&self.format.timeline, |host| &host.timeline).get(entry)
-    }
-
-    /// Whether an entry of the timeline happens its `at` before the learner arrives.
-    pub(super) fn is_early(&self, entry: usize) -> bool {
-        self.written_entry(entry).is_some_and(|entry| entry.at.is_before_arrival)
-    }
-
     /// The failure that an entry of the timeline names with `break`.
     pub(super) fn break_of(&self, entry: usize) -> Option<Break> {
-        let entry = self.written_entry(entry)?;
+        let entry = self.spec().timeline.get(entry)?;
         Some(Break {
             failure: entry.failure.clone()?,
             target: entry.target.clone(),
@@ -300,12 +271,11 @@ impl Scenario {
 
     /// A copy with one more label, which its text does not have.
     pub(super) fn with_label(&self, key: &str, value: &str) -> Self {
-        let mut file = ScenarioFile::clone(&self.file);
-        file.metadata.labels.insert(key.to_owned(), value.to_owned());
-
+        let mut copy = self.clone();
+        Arc::make_mut(&mut copy.file).metadata.labels.insert(key.to_owned(), value.to_owned());
         // The scenarios of the hosts are made again, so that they have it too.
-        let host_scenarios = self.host_scenarios.iter().map(|_| OnceLock::new()).collect();
-        Self { file: Arc::new(file), host_scenarios, ..self.clone() }
+        copy.forget_derived();
+        copy
     }
 
     /// Its place among the lessons of a folder: the label `order`, or else last.
@@ -336,23 +306,32 @@ impl Scenario {
     /// settle. For a caller that only shows the cluster, and lets it settle a little at a time.
     #[must_use]
     pub fn without_lesson(&self) -> Self {
-        let mut file = ScenarioFile::clone(&self.file);
-        let spec = &mut file.spec;
-        let say = Text::default();
-        spec.steps = vec![Step { say, predict: None, goal: None, hints: Vec::new(), task: None }];
-        spec.timeline.clear();
-        spec.wrong.clear();
-        spec.assessment = None;
-        spec.settle = Duration(SimDuration::ZERO);
+        let ScenarioFile { api_version, kind, metadata, spec } = ScenarioFile::clone(&self.file);
+        let spec = ScenarioSpec {
+            title: spec.title,
+            cluster: spec.cluster,
+            manifests: spec.manifests,
+            images: spec.images,
+            behaviours: spec.behaviours,
+            snapshot: spec.snapshot,
+            files: spec.files,
+            load: spec.load,
+            fast_start: spec.fast_start,
+            settle: Duration(SimDuration::ZERO),
+            steps: vec![Step::default()],
+            ..ScenarioSpec::default()
+        };
 
-        let steps = vec![format::Step::default()];
-        let format = format::ScenarioSpec { steps, ..format::ScenarioSpec::default() };
         let source = SourceText {
             file: Arc::clone(&self.source),
             text: Arc::clone(&self.text),
             spans: Arc::clone(&self.spans),
         };
-        Self::new(source, Arc::clone(&self.origins), file, format)
+        Self::new(
+            source,
+            Arc::clone(&self.origins),
+            ScenarioFile { api_version, kind, metadata, spec },
+        )
     }
 
     /// The built-in image catalogue with the images of this scenario added.
@@ -361,7 +340,7 @@ impl Scenario {
     /// When an image of the scenario cannot be laid over the catalogue.
     pub fn image_catalogue(&self) -> Result<Arc<Catalogue>, String> {
         let mut catalogue = Catalogue::built_in()?;
-        catalogue.overlay(self.spec().images.clone())?;
+        catalogue.overlay(self.spec().images.iter().map(|image| image.spec.clone()).collect())?;
         catalogue.set_behaviours(&self.spec().behaviours);
         Ok(Arc::new(catalogue))
     }
@@ -379,7 +358,7 @@ impl Scenario {
         };
 
         let mut cluster = Cluster::boot(machines, catalogue, Seed(seed), Recording::On)?;
-        let spares = [new_nodes::all(&self.format), new_nodes::spares(self)].concat();
+        let spares = [new_nodes::all(self.spec()), new_nodes::spares(self)].concat();
         podlab_cluster::spare_nodes::provide(&mut cluster, spares);
         podlab_cluster::workstation::offer_downloads(&mut cluster);
         if let Some(host) = self.own_host() {
@@ -430,7 +409,7 @@ impl Scenario {
             ));
         }
         cluster.run_until(cluster.now() + BOOT_TIME);
-        if (self.format.defaults.is_some()
+        if (self.spec().defaults.is_some()
             || [catalog::LAB, catalog::HARDEN].contains(&self.name()))
             && let Err(error) = assumptions::spread_dns(cluster)
         {
@@ -438,7 +417,7 @@ impl Scenario {
         }
 
         if let Some(Err(error)) =
-            self.format.defaults.map(|defaults| defaults.label_nodes(cluster, &self.format))
+            self.spec().defaults.map(|defaults| defaults.label_nodes(cluster, self.spec()))
         {
             return Some(error);
         }
@@ -446,7 +425,7 @@ impl Scenario {
         // One by one: a later object may need the namespace or the kind that an earlier one adds.
         for (index, object) in self.spec().manifests.iter().enumerate() {
             // A Pod that is created while a new quota is being counted is missed until the next resync.
-            if self.format.defaults.is_some() && is_late_quota(&self.spec().manifests, index) {
+            if self.spec().defaults.is_some() && is_late_quota(&self.spec().manifests, index) {
                 cluster.run_until(cluster.now() + SimDuration::from_secs(1));
             }
             let (number, text) = (OWN_INVOCATIONS + index as u64, Some(yaml::write(object)));
@@ -474,8 +453,8 @@ impl Scenario {
             cluster.submit(Input::StartLoad { load });
         }
         cluster.run_until(cluster.now() + self.spec().settle.0);
-        if let Some(defaults) = self.format.defaults
-            && let Err(mistake) = defaults.apply(cluster, &self.format)
+        if let Some(defaults) = self.spec().defaults
+            && let Err(mistake) = defaults.apply(cluster, self.spec())
         {
             let pointer = format!("/spec/workloads/{}", mistake.workload.replace('/', "~1"));
             return Some(format!("{}: {}", self.place(&pointer), mistake.message));
@@ -483,36 +462,13 @@ impl Scenario {
 
         // Otherwise a failure would fall between the same two requests with every seed.
         let steps = cluster.seed().0.wrapping_sub(1) % 100;
-        if self.format.defaults.is_some() && steps > 0 {
+        if self.spec().defaults.is_some() && steps > 0 {
             cluster.run_until(
                 cluster.now() + SimDuration::from_millis(steps * SEED_STEP_MILLIS % 1_000),
             );
         }
         prelude::play(self, cluster).err()
     }
-}
-
-/// The scenario as a run plays it, in which [`format::ScenarioSpec::of`] has the edits of its `file`.
-#[must_use]
-pub fn with_edits(scenario: Arc<Scenario>) -> Arc<Scenario> {
-    if Arc::ptr_eq(&scenario.file, &scenario.file_in_format) {
-        return scenario;
-    }
-
-    let mut edited = Arc::unwrap_or_clone(scenario);
-    let (old, new) = (&edited.file_in_format.spec, &edited.file.spec);
-    crate::compat::edits::apply(old, new, Arc::make_mut(&mut edited.format));
-
-    // What was compiled from the old file is made again.
-    let steps = &edited.file.spec.steps;
-    Arc::new(Scenario {
-        file_in_format: Arc::clone(&edited.file),
-        goals: OnceLock::new(),
-        conditions: steps.iter().map(|_| OnceLock::new()).collect(),
-        host_names: steps.iter().filter_map(Step::host).map(|host| host.name.clone()).collect(),
-        host_scenarios: steps.iter().map(|_| OnceLock::new()).collect(),
-        ..edited
-    })
 }
 
 fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {

@@ -8,11 +8,11 @@ use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 
 use crate::experiment::{has_results, is_experiment};
 use crate::failure::{Break, Plan, PlanError, Script, TimedFailure};
+use crate::format::TimelineEntry;
 use crate::format::{Check, Duration, Expectation};
 use crate::lesson::Lesson;
 use crate::player::Player;
 use crate::scenario::Scenario;
-use crate::spec::TimelineEntry;
 pub use crate::timeline::CommandResult;
 use crate::timeline::{TimelineWatch, inputs_of};
 use crate::{fault_syntax, new_nodes, pause};
@@ -88,27 +88,25 @@ enum Begun {
 #[must_use]
 pub fn cues(scenario: &Scenario) -> Vec<Cue> {
     let entries = scenario.spec().timeline.iter().enumerate();
-    let later = entries.filter(|(index, _)| !scenario.is_early(*index));
+    let later = entries.filter(|(_, entry)| !entry.at.is_before_arrival);
     let (mut cues, mut slots) = (Vec::new(), scenario.spec().timeline.len()..);
-    let machines = new_nodes::by_entry(&scenario.format);
+    let machines = new_nodes::by_entry(scenario.spec());
 
     for (index, entry) in later {
-        let written = scenario.written_entry(index);
-        let (every, times) =
-            written.and_then(|it| it.every.zip(it.times)).unwrap_or((Duration::default(), 1));
+        let (every, times) = entry.every.zip(entry.times).unwrap_or((Duration::default(), 1));
         let mut batches = machines.get(&index).map(|all| all.chunks(all.len() / times as usize));
         for (turn, slot) in (0..u64::from(times)).zip([index].into_iter().chain(&mut slots)) {
             cues.push(Cue {
                 entry: index,
                 slot,
-                at: entry.at.0 + every.0 * turn,
+                at: entry.at.span.0 + every.0 * turn,
                 after_step: pause::step_of_entry(scenario, index),
                 deed: match batches.as_mut().and_then(Iterator::next) {
                     Some(batch) => Deed::AddNodes(batch.iter().map(|it| it.name.clone()).collect()),
                     None => Deed::of(entry, index, scenario),
                 },
                 commands: commands_of(entry),
-                expect: written.and_then(|it| it.expect),
+                expect: entry.expect,
                 plan: None,
             });
         }
@@ -117,7 +115,7 @@ pub fn cues(scenario: &Scenario) -> Vec<Cue> {
     cues.stable_sort_by_key(|cue| cue.at);
     for (index, cue) in cues.iter_mut().enumerate() {
         if let Deed::Break(wanted) = &mut cue.deed {
-            wanted.like = scenario.format.strikes.get(&index).cloned();
+            wanted.like = scenario.spec().strikes.get(&index).cloned();
         }
     }
     cues
@@ -163,7 +161,7 @@ impl Deed {
         if let Some(wanted) = scenario.break_of(index) {
             return Self::Break(wanted);
         }
-        if let Some(check) = scenario.written_entry(index).and_then(|it| it.check.clone()) {
+        if let Some(check) = scenario.spec().timeline.get(index).and_then(|it| it.check.clone()) {
             return Self::Check(check);
         }
 
@@ -369,7 +367,8 @@ impl Schedule {
                 Deed::Check(_) => Begun::Inputs(TimelineWatch::default()),
                 Deed::Fault(_) | Deed::Change(_) => {
                     let entry = &scenario.spec().timeline[cue.entry];
-                    if let Some(lasts) = scenario.written_entry(cue.entry).and_then(|it| it.lasts)
+                    if let Some(lasts) =
+                        scenario.spec().timeline.get(cue.entry).and_then(|it| it.lasts)
                         && let Some(fault) =
                             entry.fault.as_ref().and_then(|it| opposite::in_cluster(it, cluster))
                     {

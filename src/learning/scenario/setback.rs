@@ -10,8 +10,8 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::{KeyRange, Revision};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 
+use super::format::Step;
 use super::lesson::Lesson;
-use super::spec::Step;
 use super::step_progress::{GoalState, Miss};
 use super::text::Language;
 

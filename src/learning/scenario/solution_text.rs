@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use podlab_model::yaml;
 
-use super::spec::Solution;
+use super::format::Solution;
 
 impl Solution {
     /// An entry of `solutions:`, with one command a line.

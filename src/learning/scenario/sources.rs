@@ -1,5 +1,6 @@
 //! Finds the files that a scenario was built from, and those among them that git ignores.
 
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 use podlab_engine::SortedSet;
@@ -133,5 +134,17 @@ impl FileStore for View {
 
     fn is_git_ignored(&self, path: &str) -> bool {
         self.store.is_git_ignored(path)
+    }
+
+    fn is_link(&self, path: &str) -> bool {
+        self.store.is_link(path)
+    }
+
+    fn real_path(&self, path: &str) -> Option<PathBuf> {
+        self.store.real_path(path)
+    }
+
+    fn broken_manifests(&self, folder: &str) -> Vec<folder::BrokenLink> {
+        self.store.broken_manifests(folder)
     }
 }

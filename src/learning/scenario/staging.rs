@@ -110,7 +110,7 @@ impl Staging {
     /// What holds for a step; after the last one, what holds for that.
     #[must_use]
     pub fn of(scenario: &Scenario, step: usize) -> Option<&Self> {
-        let steps = &scenario.format.steps;
+        let steps = &scenario.spec().steps;
         steps.get(step).or(steps.last()).map(|step| &step.picture)
     }
 

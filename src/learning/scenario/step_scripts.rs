@@ -185,7 +185,7 @@ impl Lesson {
     }
 
     fn first_open_setup(&self, last_step: usize) -> Option<usize> {
-        let steps = &self.scenario.format.steps;
+        let steps = &self.scenario.spec().steps;
         (self.scripts.next_setup..=last_step)
             .find(|step| steps.get(*step).is_some_and(|it| !it.setup.is_empty()))
     }
@@ -262,7 +262,7 @@ impl Lesson {
     fn start_setup(&mut self, step: usize, first_entry: usize, cluster: &Cluster) -> Input {
         let mark = format!("echo {ENTRY_BEGINS}");
         let mut entries = Vec::new();
-        for (index, entry) in self.scenario.format.steps[step].setup.iter().enumerate() {
+        for (index, entry) in self.scenario.spec().steps[step].setup.iter().enumerate() {
             entries.push(&mark);
             if index >= first_entry || prepares_shell(entry) {
                 entries.push(entry);

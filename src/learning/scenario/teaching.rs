@@ -7,11 +7,11 @@
 use podlab_engine::Seed;
 
 use super::draw::shuffle;
+use super::format::Predict;
 use super::format::{Choice, ScenarioSpec};
 use super::lesson::Lesson;
 use super::markdown::{Document, Node};
 use super::scenario::Scenario;
-use super::spec::Predict;
 use super::step_progress::{Answer, StepProgress};
 use super::text::{Language, Text};
 
@@ -58,7 +58,7 @@ impl ScenarioSpec {
 /// The index of each option of a step's question, in the order in which they are shown.
 #[must_use]
 pub fn option_order(scenario: &Scenario, step: usize, seed: Seed) -> Vec<usize> {
-    let spec = ScenarioSpec::of(scenario);
+    let spec = scenario.spec();
     let mut order = Vec::from_iter(0..spec.options(step).len());
     if spec.is_prediction(step) {
         shuffle(&mut order, &mut seed.stream(&format!("options {} {step}", scenario.name())));
@@ -74,7 +74,7 @@ impl<'l> Asked<'l> {
         let order = option_order(scenario, step, seed);
 
         let (answer, is_revealed) = (lesson.steps()[step].answer, is_revealed(lesson, step));
-        let chosen = answer.and_then(|it| ScenarioSpec::of(scenario).options(step).get(it.option));
+        let chosen = answer.and_then(|it| scenario.spec().options(step).get(it.option));
         Some(Self { predict, order, answer, is_revealed, reply: chosen.map(|it| &it.reply) })
     }
 
@@ -88,7 +88,7 @@ impl<'l> Asked<'l> {
 /// Whether the right option of a step may be told, once the learner has chosen one.
 #[must_use]
 pub fn is_revealed(lesson: &Lesson, step: usize) -> bool {
-    let spec = ScenarioSpec::of(lesson.scenario());
+    let spec = lesson.scenario().spec();
     let has_goal = spec.steps.get(step).is_some_and(|step| step.goal.is_some());
     !spec.is_prediction(step) || !has_goal || step < lesson.current() || lesson.is_lost()
 }
@@ -156,7 +156,7 @@ mod tests {
         let run = lesson("[{say: a, reply: Not a.}, b, {say: c, reply: Not c.}]");
         assert!(right_places(&run).iter().all(|count| (75..125).contains(count)));
 
-        let spec = ScenarioSpec::of(run.lesson().scenario());
+        let spec = run.lesson().scenario().spec();
         assert!(spec.is_unaided(0) && spec.teaches == ["namespace"]);
         assert_eq!(spec.options(0)[2].reply.get(Language::English), "Not c.");
         assert!(!is_revealed(run.lesson(), 0));

@@ -9,6 +9,7 @@ use podlab_engine::{SimDuration, SimTime};
 use super::board;
 use super::catch_up::CatchUp;
 use super::experiment::{is_only_read, is_stepless};
+use super::format::WrongAnswer;
 use super::goal::{Breakdown, LookedAt, Part, fails_only_for_files, looked_at};
 use super::history::history;
 use super::host::RunningHost;
@@ -16,7 +17,6 @@ use super::lint::{self, Severity};
 use super::run::{Run, catch_up};
 use super::scenario::Scenario;
 use super::shared_runs::SharedRuns;
-use super::spec::WrongAnswer;
 use super::step_progress::{GoalState, Miss};
 use super::step_scripts::troubles;
 use super::text::Language;
@@ -222,7 +222,7 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
 
 /// `None` unless a step before the last has a `solution`. Each runs in a shell of its own here.
 fn check_step_solutions(start: &Run) -> Option<Result<String, String>> {
-    let (_, skippable) = start.scenario().format.steps.split_last()?;
+    let (_, skippable) = start.scenario().spec().steps.split_last()?;
     let step = skippable.iter().rposition(|step| !step.solution.is_empty())? + 1;
     let Some(way) = CatchUp::as_written(start.scenario(), step) else {
         return Some(Err(format!(

@@ -8,11 +8,10 @@ use podlab_kubectl::{commands, words};
 use podlab_model::yaml;
 
 use super::command::{Command, CommandError};
-pub use super::compat::timeline::Timeline;
 use super::experiment::is_experiment;
+use super::format::TimelineEntry;
 use super::scenario::Scenario;
 use super::script::{AS_ADMINISTRATOR, ScriptReader, to_bash};
-use super::spec::TimelineEntry;
 
 /// The first number of kubectl invocations that belong to the timeline.
 const TIMELINE_INVOCATIONS: u64 = 1 << 41;
@@ -164,9 +163,7 @@ pub(crate) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario)
     }
 
     if is_script(entry) {
-        let text = if entry.run.len() > 1
-            && is_experiment(scenario)
-            && !scenario.is_early(number as usize)
+        let text = if entry.run.len() > 1 && is_experiment(scenario) && !entry.at.is_before_arrival
         {
             let lines = to_lines(&entry.run, scenario).join(&format!("\n{REPORT_END}\n"));
             format!(

@@ -1,7 +1,5 @@
 //! A variant of an experiment: the same timeline with another cluster, or with patched objects.
 
-use std::sync::Arc;
-
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -72,11 +70,12 @@ impl Variant {
 
         let mut scenario = read_derived(&original.source, &yaml::write(&document))
             .map_err(|error| error.message)?;
-        let format = Arc::make_mut(&mut scenario.format);
-        format.strikes = strikes;
-        if let Some(defaults) = &mut format.defaults {
-            defaults.chooses_cluster |= is_first_cluster;
-        }
+        scenario.edit(|spec| {
+            spec.strikes = strikes;
+            if let Some(defaults) = &mut spec.defaults {
+                defaults.chooses_cluster |= is_first_cluster;
+            }
+        });
         Ok(scenario)
     }
 

@@ -8,7 +8,6 @@ use podlab_engine::{Sort, SortedSet};
 use podlab_model::limits::FOLDER_ENTRIES;
 
 use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
-use crate::links;
 
 /// Installed packages are not the user's files, and those of a workspace link to each other.
 const PACKAGES_FOLDER: &str = "node_modules";
@@ -158,7 +157,7 @@ pub fn broken_manifests(folder: &Folder, top: &str) -> Vec<FolderError> {
     let mut broken = Vec::new();
     let mut walk = Walk::new(folder, top.to_owned(), ());
     while let Ok(Some(listing)) = walk.next_folder() {
-        broken.extend(links::broken_manifests(folder, &listing.path));
+        broken.extend(folder.broken_manifests(&listing.path));
         for entry in listing.entries {
             if entry.kind == EntryKind::Folder && is_visible(&entry.name) {
                 walk.enter(entry.path, ());
@@ -181,11 +180,11 @@ impl Tree for Folder {
     }
 
     fn is_link(&self, path: &String) -> bool {
-        links::is_link(self, path)
+        Folder::is_link(self, path)
     }
 
     fn real_path(&self, path: &String) -> Option<PathBuf> {
-        links::real_path(self, path)
+        Folder::real_path(self, path)
     }
 
     fn name_of(&self, path: &String) -> String {

@@ -3,7 +3,6 @@
 
 use podlab_cluster::Cluster;
 use podlab_scenario::draw::card::CardDraw;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::incident::IncidentName;
 
 use super::note::Note;
@@ -15,7 +14,7 @@ const SETTING: &str = "\n# The editor that the course teaches.\nexport EDITOR=na
 /// Chooses nano for what belongs to the course. To be called before a terminal is opened.
 pub fn choose_taught(session: &mut Session) {
     let scenario = &session.scenario;
-    let is_of_course = !ScenarioSpec::of(scenario).concepts().is_empty()
+    let is_of_course = !scenario.spec().concepts().is_empty()
         || CardDraw::of(scenario).is_some()
         || IncidentName::parse(scenario.name()).is_some();
     let is_first = session.cluster.workstation().terminal(0).is_none();

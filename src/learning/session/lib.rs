@@ -15,7 +15,6 @@ pub mod attempt;
 pub mod bench;
 pub mod catch_up;
 pub mod checkpoints;
-mod compat;
 pub mod editor;
 mod external_requests;
 mod files;
@@ -42,7 +41,6 @@ pub mod undo;
 pub mod usage;
 pub mod written_files;
 
-pub use compat::*;
 pub use pace::Pace;
 pub use progress::{Progress, ProgressStore};
 pub use releases::{Release, ReleaseHistory, Version};

@@ -84,8 +84,10 @@ pub struct Session {
     pub(super) author: Option<Author>,
 }
 
+/// Why a scenario cannot be opened.
 #[derive(Debug, thiserror::Error)]
 pub enum SessionError {
+    /// Its cluster cannot be built.
     #[error(transparent)]
     Cluster(#[from] SpecError),
     /// The API server refused an object of the scenario, or its timeline failed before the arrival.
@@ -99,7 +101,6 @@ impl Session {
     /// # Errors
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, SessionError> {
-        let scenario = podlab_scenario::scenario::with_edits(scenario);
         let mut cluster = scenario.boot(seed)?;
         if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(SessionError::Manifest(refusal));

@@ -171,8 +171,6 @@ pub enum Outgoing {
     Tcp { to: SocketAddr },
     /// An echo request of ICMP.
     Echo { to: IpAddr },
-    /// No program sends this any more, and the cluster refuses it.
-    Host(crate::compat::host::HostCall),
     /// Reads the conntrack table; sends no packet.
     Conntrack,
 }

@@ -4,9 +4,6 @@ pub mod etcd;
 pub mod runtime;
 pub mod ssh;
 
-#[expect(deprecated, reason = "an old name")]
-pub use crate::compat::Kept;
-
 /// The flags of the control plane's programs, which the cluster checks and their `--help` lists.
 static COMPONENT_FLAGS: &str = include_str!("../../../assets/kubernetes/component-flags.txt");
 

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab::apiserver::{
+use podlab_apiserver::{
     Body, Mode, Request, ServerOptions, Standalone, User, Verb, WebhookCall, WebhookCallResult,
 };
-use podlab::engine::{Seed, SimDuration, SimTime, Sort, Stream};
-use podlab::model::Kind;
+use podlab_engine::{Seed, SimDuration, SimTime, Sort, Stream};
+use podlab_model::Kind;
 
 const USERS: [&str; 3] = ["ann", "bob", "system:node:a"];
 /// The webhook does what the name of the namespace says.

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
-use podlab::apiserver::{Request, User, Verb};
-use podlab::cluster::{Cluster, Input};
-use podlab::model::Kind;
+use podlab_apiserver::{Request, User, Verb};
+use podlab_cluster::{Cluster, Input};
+use podlab_model::Kind;
 
 use super::{cluster, kubectl};
 use crate::harness::{kubectl_ok, wait};

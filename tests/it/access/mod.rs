@@ -6,8 +6,8 @@ mod flow_control;
 mod users;
 mod visible_objects;
 
-use podlab::cluster::{Cluster, ClusterSpec};
-use podlab::model::yaml;
+use podlab_cluster::{Cluster, ClusterSpec};
+use podlab_model::yaml;
 
 use crate::harness::{boot, kubectl, kubectl_with_stdin, wait};
 

@@ -1,7 +1,7 @@
 //! What the app's lists hold for the current user, and when they have to be made again.
 
-use podlab::cluster::Cluster;
-use podlab::model::Kind;
+use podlab_cluster::Cluster;
+use podlab_model::Kind;
 
 use crate::harness::{kubectl_ok, lesson_start, wait};
 

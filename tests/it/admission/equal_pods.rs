@@ -1,8 +1,8 @@
 //! The equal Pods of one controller are admitted by the rules that hold when each of them is
 //! created.
 
-use podlab::cluster::Cluster;
-use podlab::engine::Sort;
+use podlab_cluster::Cluster;
+use podlab_engine::Sort;
 
 use super::{apply, booted_cluster};
 use crate::harness::{kubectl, kubectl_ok, wait};

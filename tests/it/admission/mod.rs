@@ -5,7 +5,7 @@ mod equal_pods;
 mod policies;
 mod webhooks;
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{booted, kubectl_with_stdin};
 

@@ -1,7 +1,7 @@
 //! Tests of admission webhooks that run as Pods in the cluster.
 
-use podlab::cluster::Cluster;
-use podlab::engine::SimDuration;
+use podlab_cluster::Cluster;
+use podlab_engine::SimDuration;
 
 use super::{apply, booted_cluster};
 use crate::harness::{apply_ok, kubectl, kubectl_ok, wait};

@@ -1,6 +1,6 @@
 //! Fields of claims and volumes that decide whether a Pod gets its storage.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::{apply, cluster_with};
 use crate::harness::{apply_ok, assert_output, wait};

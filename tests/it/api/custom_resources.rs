@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use podlab::apiserver::{Body, PatchType, Standalone, Verb, WebhookCall, WebhookCallResult};
-use podlab::engine::SimTime;
-use podlab::model::Kind;
-use podlab::model::custom_kind::kinds_of;
+use podlab_apiserver::{Body, PatchType, Standalone, Verb, WebhookCall, WebhookCallResult};
+use podlab_engine::SimTime;
+use podlab_model::Kind;
+use podlab_model::custom_kind::kinds_of;
 
 use super::requests::{create, request, selecting, send};
 use crate::harness::api_server;

@@ -1,6 +1,6 @@
 //! `kubectl drain` as a dry run, and with Pods that do not go.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{assert_output, booted, kubectl, kubectl_ok, wait};
 use crate::workstation::sh;

@@ -1,6 +1,6 @@
 //! The default FlowSchemas and priority levels, and the status of FlowSchemas.
 
-use podlab::cluster::Addon;
+use podlab_cluster::Addon;
 
 use super::{apply, cluster_with};
 use crate::harness::{

@@ -1,6 +1,6 @@
 //! Programs in Pods as clients of the API.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::{agnhost, apply, cluster_with};
 use crate::harness::{booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
@@ -85,7 +85,7 @@ fn the_root_certificate_comes_back() {
 
 #[test]
 fn a_token_is_verified_with_the_published_key() {
-    let key = podlab::wire::token_key::generate().unwrap();
+    let key = podlab_wire::token_key::generate().unwrap();
     let cluster = &mut booted_with(1, 1, 25, |spec| spec.signing_key = Some(key));
     apply(cluster, &agnhost("client", "args: [inclusterclient, --poll-interval=2]", ""));
     let log = kubectl(cluster, "logs client");

@@ -26,7 +26,7 @@ mod transition_rules;
 mod volumes;
 mod webhook_certificates;
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{booted, kubectl, kubectl_with_stdin, wait};
 

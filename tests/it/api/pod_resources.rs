@@ -1,6 +1,6 @@
 //! Resources of a Pod as a whole.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::cluster_with;
 use crate::harness::{assert_output, booted, kubectl_with_stdin, wait};

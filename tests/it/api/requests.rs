@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use podlab::apiserver::{Body, PatchType, Payload, Request, Standalone, Subresource, Verb};
-use podlab::engine::SimTime;
-use podlab::model::{Kind, yaml};
+use podlab_apiserver::{Body, PatchType, Payload, Request, Standalone, Subresource, Verb};
+use podlab_engine::SimTime;
+use podlab_model::{Kind, yaml};
 
 use crate::harness::api_server;
 
@@ -104,7 +104,7 @@ fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
     let mut server = api_server(SimTime::ZERO);
     let kind = Kind::CertificateSigningRequest;
     let pem = include_bytes!("../../../src/api/apiserver/tests/request.pem");
-    let pem = json!(podlab::model::ByteString(pem.to_vec()));
+    let pem = json!(podlab_model::ByteString(pem.to_vec()));
     for name in ["a", "b"] {
         let spec = format!("{{request: {pem}, signerName: example.com/{name}, usages: [any]}}");
         create(&mut server, kind, &format!("metadata: {{name: {name}}}\nspec: {spec}"));
@@ -171,7 +171,7 @@ fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
         );
     }
     assert_eq!(delete(&mut server, "a"), first);
-    assert_eq!(delete(&mut server, "b"), json!([0, podlab::model::time::time(server.now())]));
+    assert_eq!(delete(&mut server, "b"), json!([0, podlab_model::time::time(server.now())]));
 }
 
 #[test]

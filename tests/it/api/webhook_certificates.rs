@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use podlab::model::ByteString;
+use podlab_model::ByteString;
 
 use super::{apply, cluster_with};
 use crate::harness::{kubectl, kubectl_ok};

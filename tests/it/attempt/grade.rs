@@ -3,9 +3,10 @@
 use std::fs;
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{LessonAction, load};
-use podlab::session::Session;
+use podlab_engine::SimDuration;
+use podlab_scenario::LessonAction;
+use podlab_scenario::load::load;
+use podlab_session::Session;
 
 use super::SAMPLE;
 use crate::harness::{podlab, slow};

@@ -6,11 +6,11 @@ use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::engine::{Seed, Sort};
-use podlab::scenario::load;
-use podlab::session::attempt::{AttemptStore, Summary};
-use podlab::tui::App;
+use podlab_cli::attempt_folder::AttemptFolder;
+use podlab_engine::{Seed, Sort};
+use podlab_scenario::load::load;
+use podlab_session::attempt::{AttemptStore, Summary};
+use podlab_tui::App;
 
 use super::{SAMPLE, replay};
 use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, slow, sweep};

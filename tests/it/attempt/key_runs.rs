@@ -1,9 +1,8 @@
 //! Keystrokes are stored in runs, and replay exactly as they were typed.
 
-use podlab::engine::{Seed, SimDuration};
-use podlab::session::Session;
-use podlab::session::attempt::Attempt;
-use podlab_session::attempt::without_last_input;
+use podlab_engine::{Seed, SimDuration};
+use podlab_session::Session;
+use podlab_session::attempt::{Attempt, without_last_input};
 
 use super::{assert_replays, open, replay};
 use crate::harness::{keys_in, slow, sweep};

@@ -6,12 +6,12 @@ mod key_runs;
 mod provenance;
 mod recorded;
 
-use podlab::cluster::{Fault, Input};
-use podlab::engine::SimDuration;
-use podlab::scenario::{LessonAction, catalog};
-use podlab::session::Session;
-use podlab::session::attempt::Attempt;
-use podlab::session::history::history;
+use podlab_cluster::{Fault, Input};
+use podlab_engine::SimDuration;
+use podlab_scenario::{LessonAction, catalog};
+use podlab_session::Session;
+use podlab_session::attempt::Attempt;
+use podlab_session::history::history;
 
 use crate::harness::slow;
 

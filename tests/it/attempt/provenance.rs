@@ -145,7 +145,7 @@ fn an_exam_of_an_earlier_release_has_to_consist_of_its_tasks() {
 #[test]
 fn a_paper_with_extra_time_is_recognised_unless_an_answer_is_changed() {
     let papers = paper::Source::of(&own("exam-kcna-full-2")).unwrap();
-    let exam = paper::with_extra_time(&papers.text(3), podlab::engine::SimDuration::from_secs(900));
+    let exam = paper::with_extra_time(&papers.text(3), podlab_engine::SimDuration::from_secs(900));
     let exam = exam.unwrap();
     let version = env!("CARGO_PKG_VERSION");
     assert_eq!(provenance(&exam, version), Provenance::Released);

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::LessonAction;
+use podlab_engine::SimDuration;
+use podlab_scenario::LessonAction;
 use serde_json::{Value, json};
 
 use super::kept::started;

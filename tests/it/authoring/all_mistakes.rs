@@ -1,6 +1,6 @@
 //! `podlab lint` reports all mistakes of a file in one run, and nothing that only follows from them.
 
-use podlab::scenario::lint_text;
+use podlab_scenario::lint_text;
 
 use super::{Folder, assert_has, lesson_with};
 

@@ -1,7 +1,7 @@
 //! A lesson in a team's folder, with its manifests, a kustomization, a chart and its story.
 
-use podlab::cli::disk_folder;
-use podlab::scenario::spec::Solution;
+use podlab_cli::disk_folder;
+use podlab_scenario::format::Solution;
 
 use super::{Folder, assert_has};
 use crate::harness::slow;

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use podlab::session::attempt::Summary;
-use podlab::tui::App;
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::course::{Course, CourseFolder};
+use podlab_session::attempt::Summary;
+use podlab_tui::App;
 use podlab_tui::app::{course, history};
 
 use super::{Folder, LESSON, assert_has, lesson_with};
@@ -43,7 +43,7 @@ fn folder_with(course: &str) -> Folder {
 }
 
 fn example_at_home() -> App {
-    let folder = podlab::cli::disk_folder::open("examples/course".as_ref()).unwrap();
+    let folder = podlab_cli::disk_folder::open("examples/course".as_ref()).unwrap();
     let loaded = CourseFolder::load(&folder).unwrap();
     let mut app = at_home();
     course::open(&mut app, loaded.course, loaded.lessons);
@@ -53,7 +53,7 @@ fn example_at_home() -> App {
 fn enter(app: &mut App, command: &str, seconds: u64) {
     let session = app.session_mut().unwrap();
     session.kubectl(command);
-    session.run_for(podlab::engine::SimDuration::from_secs(seconds));
+    session.run_for(podlab_engine::SimDuration::from_secs(seconds));
     app.settle();
 }
 
@@ -182,8 +182,9 @@ fn the_report_of_an_exam_recommends_a_lesson_of_its_author() {
     let folder = Folder::with(&[("a.yaml", LESSON), ("exam.yaml", &exam)]);
     assert_has(&folder.podlab("lint @"), &["there is no lesson \"smal\"", "did you mean small?"]);
 
-    let mut app =
-        crate::harness::app_with(Some(podlab::scenario::load("exam.yaml", &exam).unwrap().into()));
+    let mut app = crate::harness::app_with(Some(
+        podlab_scenario::load::load("exam.yaml", &exam).unwrap().into(),
+    ));
     enter(&mut app, "get pods", 6);
     assert_shows(&mut app, "", "smal");
 }
@@ -191,8 +192,8 @@ fn the_report_of_an_exam_recommends_a_lesson_of_its_author() {
 #[test]
 fn a_course_continues_its_own_unfinished_lesson_and_not_a_later_one_from_outside() {
     let begun =
-        Some(Summary { at: podlab::engine::SimDuration::from_secs(5), step: 0, finished: false });
-    let folder = podlab::cli::disk_folder::open("examples/course".as_ref()).unwrap();
+        Some(Summary { at: podlab_engine::SimDuration::from_secs(5), step: 0, finished: false });
+    let folder = podlab_cli::disk_folder::open("examples/course".as_ref()).unwrap();
     let loaded = CourseFolder::load(&folder).unwrap();
     let own = loaded.lessons[1].name().to_owned();
 

@@ -3,7 +3,8 @@
 
 use std::sync::Arc;
 
-use podlab::scenario::{Command, Run, load};
+use podlab_scenario::load::load;
+use podlab_scenario::{Command, Run};
 
 use super::{Folder, LESSON, assert_has};
 use crate::harness::{cli_main, slow};

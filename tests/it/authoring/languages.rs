@@ -2,7 +2,7 @@
 
 use std::process::Stdio;
 
-use podlab::scenario::lint_text;
+use podlab_scenario::lint_text;
 
 use super::{Folder, assert_has, lesson_with};
 use crate::harness::{isolated, program, slow};

@@ -17,7 +17,7 @@ mod trainer;
 
 use std::ffi::OsString;
 
-use podlab::scenario::lint_text;
+use podlab_scenario::lint_text;
 
 use crate::harness::{cli_main, slow};
 
@@ -146,7 +146,8 @@ fn mistakes_are_told_in_the_words_of_the_lesson() {
     ] {
         transcript += &format!("> {}\n", change.1);
         for finding in lint_text("a.yaml", &lesson_with(&[change])) {
-            if !finding.is_about_translations() && finding.path != "spec.wrong" {
+            if !finding.message.starts_with("missing translations") && finding.path != "spec.wrong"
+            {
                 transcript += &format!("{finding}\n");
             }
         }

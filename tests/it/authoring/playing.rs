@@ -5,14 +5,14 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab::cli::play::Options;
-use podlab::engine::SimDuration;
-use podlab::scenario::load;
-use podlab::scenario::spec::Solution;
-use podlab::session::Session;
-use podlab::tui::App;
-use podlab::tui::author_pane::AuthorMode;
-use podlab::tui::theme::Theme;
+use podlab_cli::play::Options;
+use podlab_engine::SimDuration;
+use podlab_scenario::format::Solution;
+use podlab_scenario::load::load;
+use podlab_session::Session;
+use podlab_tui::App;
+use podlab_tui::author_pane::AuthorMode;
+use podlab_tui::theme::Theme;
 
 use super::{Folder, LESSON, assert_has, lesson_with};
 use crate::harness::{new_app, slow};
@@ -87,7 +87,7 @@ fn what_was_played_becomes_a_solution_for_any_seed() {
     session.finish_edit(edit, Some(text));
     session.run_for(SimDuration::from_secs(1));
     let path = folder.0.path().join("a.yaml");
-    podlab::cli::record::save(session, "patch", &path, &mut Vec::new()).unwrap();
+    podlab_cli::record::save(session, "patch", &path, &mut Vec::new()).unwrap();
     let added = r#"  - name: patch-2
     run:
     - kubectl create deployment web --image=nginx:1.27

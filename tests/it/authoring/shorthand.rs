@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab::scenario::{Command, Run, lint_text, load};
+use podlab_scenario::load::load;
+use podlab_scenario::{Command, Run, lint_text};
 
 use super::{Folder, assert_has, lesson_with};
 

@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, LessonAction, Run, load};
-use podlab::session::Session;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
 use podlab_app::catch_up::way_to;
+use podlab_engine::SimDuration;
+use podlab_scenario::load::load;
 use podlab_scenario::step_scripts::troubles;
+use podlab_scenario::{Language, LessonAction, Run};
+use podlab_session::Session;
+use podlab_session::attempt::Attempt;
 use podlab_session::catch_up::catch_up;
+use podlab_session::grade::Grade;
 
 use super::{Folder, assert_has, lesson_with};
 use crate::harness::slow;
@@ -91,7 +92,7 @@ fn a_learner_who_has_made_a_mess_catches_up_and_earns_only_the_last_point() {
 fn a_lesson_without_solutions_in_its_steps_opens_at_its_last_step_too() {
     // One keeps a variable from step to step, and the other waits over five minutes for a goal.
     for name in ["shell", "worker-dies"] {
-        let scenario = podlab::scenario::catalog::find(name).unwrap().unwrap();
+        let scenario = podlab_scenario::catalog::find(name).unwrap().unwrap();
         let last = scenario.spec().steps.len() - 1;
         let mut run = Run::open(Arc::clone(&scenario), 1).unwrap();
 

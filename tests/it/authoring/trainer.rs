@@ -3,9 +3,9 @@
 use std::fs;
 use std::sync::Arc;
 
-use podlab::scenario::{Scenario, Size, bundle};
-use podlab::session::Session;
-use podlab_scenario::{failure, load_stored, notes};
+use podlab_scenario::bundle::bundle;
+use podlab_scenario::{Scenario, Size, failure, load_stored, notes};
+use podlab_session::Session;
 
 use super::{Folder, assert_has, lesson_with};
 use crate::harness::slow;
@@ -49,7 +49,7 @@ fn course_with(course: &str, failures: &str) -> Folder {
 }
 
 fn lesson_in(folder: &Folder, file: &str) -> Arc<Scenario> {
-    let course = podlab::cli::disk_folder::open(&folder.0.path().join("tea")).unwrap();
+    let course = podlab_cli::disk_folder::open(&folder.0.path().join("tea")).unwrap();
     Arc::new(bundle(&course, file).unwrap())
 }
 

@@ -4,7 +4,8 @@ mod numbers;
 
 use std::sync::Arc;
 
-use podlab::scenario::{Command, Run, load};
+use podlab_scenario::load::load;
+use podlab_scenario::{Command, Run};
 
 const SCENARIO: &str = include_str!("small.yaml");
 

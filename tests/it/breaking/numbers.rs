@@ -1,6 +1,6 @@
 //! The largest numbers that validation admits have the effect that they have in Go.
 
-use podlab::scenario::{Command, Run, catalog};
+use podlab_scenario::{Command, Run, catalog};
 
 use super::assert_transcript;
 

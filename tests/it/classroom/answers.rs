@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use podlab::classroom::class::Class;
-use podlab::engine::SimDuration;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_engine::SimDuration;
 use podlab_tui::app::web::{Occasion, Page};
 
 use super::access::{seated, upload};

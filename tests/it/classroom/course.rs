@@ -1,7 +1,7 @@
 //! A class is given an author's course, and its teacher brings somebody to the step of the others.
 
-use podlab::classroom::class::Class;
 use podlab_classroom::arrangements::Arrangements;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
 use podlab_tui::app::web::{Occasion, Page};
 use serde_json::{Value, json};

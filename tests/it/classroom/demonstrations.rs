@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use podlab::classroom::teacher_client::TeacherClient;
-use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::model::Meta;
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_cli::attempt_folder::AttemptFolder;
+use podlab_model::Meta;
 use podlab_tui::app::demonstration;
 
 use super::server::RUNTIME;
@@ -16,7 +16,7 @@ fn start_teacher(room: &mut Room, data: &Path) {
     let transport = room.server.client().into_transport(RUNTIME.handle().clone());
     let secret = room.server.teacher_secret().to_owned();
     let client =
-        TeacherClient::new(transport, podlab::class_server::secret::random_number(), secret);
+        TeacherClient::new(transport, podlab_class_server::secret::random_number(), secret);
 
     room.apps[TEACHER] = at_home();
     let app = &mut room.apps[TEACHER];
@@ -75,8 +75,8 @@ fn a_seat_is_shown_and_runs_the_teachers_command_with_the_name_of_its_own_pod() 
     let ada = room.join("Ada");
     let pod_after = |room: &mut Room, app, command: &str, before: &str| {
         room.does(app, &format!("'clear; kubectl {command}' enter"), "created|deleted");
-        let name = |apps: &[podlab::tui::App]| {
-            let pods = apps[app].session()?.cluster().all::<podlab::model::Pod>();
+        let name = |apps: &[podlab_tui::App]| {
+            let pods = apps[app].session()?.cluster().all::<podlab_model::Pod>();
             let mut names = pods.iter().map(|pod| pod.metadata.name().to_owned());
             names.find(|name| name.starts_with("tickets-") && name != before)
         };

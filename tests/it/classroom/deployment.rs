@@ -1,18 +1,19 @@
 //! The manifests of `deploy/`, the stored formats, and the handouts of all lessons.
 
-use podlab::classroom::class::Class;
-use podlab::classroom::handout::{ClassLesson, Disclosed};
-use podlab::classroom::programme::Pace;
-use podlab::classroom::seat_client::SavedSeat;
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, catalog, draw, load};
-use podlab::session::Session;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
+use podlab_classroom::class::Class;
+use podlab_classroom::handout::{ClassLesson, Disclosed};
+use podlab_classroom::programme::Pace;
+use podlab_classroom::seat_client::SavedSeat;
+use podlab_engine::SimDuration;
+use podlab_scenario::load::load;
+use podlab_scenario::{Language, catalog, draw};
+use podlab_session::Session;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::server::Server;
-use crate::harness::{slow, sweep};
+use crate::harness::{fields, slow, sweep};
 
 #[test]
 fn the_manifests_come_up_in_podlab_and_survive_a_drain() {
@@ -70,11 +71,19 @@ fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
         let released = lesson.handout(&Disclosed { debrief: true, ..Disclosed::default() });
         let released = lesson.is_exam().then(|| load("handout", &released).unwrap());
         let steps = released.as_ref().map_or(&handout.steps, |it| &it.spec().steps);
-        assert!(steps.iter().map(|step| &step.goal).eq(whole.steps.iter().map(|step| &step.goal)));
+        let goals = [steps, &whole.steps].map(|all| Vec::from_iter(all.iter().map(|it| &it.goal)));
+        assert_eq!(fields(&goals[0]), fields(&goals[1]));
 
         (handout.steps, handout.debrief) = (whole.steps.clone(), whole.debrief.clone());
         (handout.solutions, handout.wrong) = (whole.solutions.clone(), whole.wrong.clone());
-        assert!(handout == *whole, "{:?}", whole.title);
+        (handout.leaves, handout.vary) = (whole.leaves.clone(), whole.vary.clone());
+        // A class plays one size. The field is private, and so is left out as text.
+        let [handout, whole] = [&handout, whole].map(|spec| {
+            let text = fields(spec);
+            let (before, rest) = text.split_once(", small: ").unwrap();
+            format!("{before}{}", rest.rsplit_once(", vary: ").unwrap().1)
+        });
+        assert!(handout == whole, "{}", lesson.name());
     }
 }
 

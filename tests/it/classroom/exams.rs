@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use podlab::classroom::class::Class;
-use podlab::classroom::handout::{ClassLesson, Disclosed};
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, Scenario, Text, catalog, draw, load};
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::handout::{ClassLesson, Disclosed};
+use podlab_engine::SimDuration;
+use podlab_scenario::load::load;
+use podlab_scenario::{Language, Scenario, Text, catalog, draw};
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::access::{action, seated, upload};

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::seat_client::SavedSeat;
 
 use super::access::{action, seated, upload};
 use super::postgres::outcome;
@@ -194,7 +194,7 @@ fn an_extension_outlasts_a_failover_and_moves_the_deletion_of_every_row() {
     let server = Server::start(folder.path(), &["--database", &postgres.url()]);
     postgres.sql(COPY);
 
-    let end = podlab::class_server::now() + 30 * 86_400;
+    let end = podlab_class_server::now() + 30 * 86_400;
     teacher_view(&server, json!({"client": 1, "since": 0, "extendTo": end}));
     postgres.sql(RESTORE);
     server.join("Ada");

@@ -1,6 +1,6 @@
 //! Somebody on the roster joins with the code of the class.
 
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::seat_client::SavedSeat;
 use serde_json::{Value, json};
 
 use super::access::{action, seated, upload};

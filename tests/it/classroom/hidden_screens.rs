@@ -1,6 +1,6 @@
 //! No input acts on a screen that is not shown.
 
-use podlab::tui::event::Event;
+use podlab_tui::event::Event;
 
 use super::workshop::{Room, TEACHER};
 use crate::harness::{keys_in, press, slow};

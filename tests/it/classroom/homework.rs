@@ -1,10 +1,10 @@
 //! A seat has room for a month of typing.
 
-use podlab::classroom::class::Class;
-use podlab::scenario::Language;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_scenario::Language;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::server::Server;

@@ -1,6 +1,6 @@
 //! A class can be given whatever `podlab play` opens.
 
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::seat_client::SavedSeat;
 use podlab_scenario::catalog::experiment_names;
 
 use super::server::NO_FIRST_LESSON;

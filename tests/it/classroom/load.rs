@@ -5,13 +5,13 @@ use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 use serde_json::{Value, json};
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, sleep_until};
 
-use podlab::class_server::client::Client;
+use podlab_class_server::client::Client;
 
 use super::server::{Postgres, RUNTIME, Server};
 use crate::harness::slow;

@@ -1,6 +1,6 @@
 //! Classes in which the seats choose their lessons, and lessons that are edited meanwhile.
 
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::seat_client::SavedSeat;
 use serde_json::{Value, json};
 
 use super::access::{action, seated, upload};

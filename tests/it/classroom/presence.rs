@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::seat_client::SavedSeat;
 use serde_json::{Value, json};
 
 use super::access::{action, seated};

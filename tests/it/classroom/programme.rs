@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use podlab::classroom::class::Class;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
 use podlab_classroom::recovery::events_after_loss;
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! What the teacher does at a seat is not the learner's.
 
-use podlab::engine::SimDuration;
-use podlab::model::Pod;
-use podlab::scenario::LessonAction;
+use podlab_engine::SimDuration;
+use podlab_model::Pod;
+use podlab_scenario::LessonAction;
 
 use super::server::TASKS;
 use super::workshop::{Room, TEACHER};

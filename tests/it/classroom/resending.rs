@@ -1,8 +1,8 @@
 //! The teacher sends a lesson that seats have had, or an exam.
 
-use podlab::classroom::class::Class;
-use podlab::classroom::seat_client::SavedSeat;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::seat_client::SavedSeat;
 use serde_json::Value;
 
 use super::server::EXAM;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use podlab::class_server::now;
+use podlab_class_server::now;
 use serde_json::json;
 
 use super::access::action;

@@ -4,19 +4,19 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 
-use podlab::class_server::client::{Address, Client};
-use podlab::class_server::database::Location;
-use podlab::class_server::replica::Replica;
-use podlab::class_server::results::Grader;
-use podlab::class_server::server::{self, Options};
-use podlab::class_server::tls::Trust;
-use podlab::class_server::{now, pages};
-use podlab::classroom::class::{Class, Settings};
-use podlab::classroom::event::Event;
-use podlab::classroom::handout::ClassLesson;
-use podlab::scenario::Language;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
+use podlab_class_server::client::{Address, Client};
+use podlab_class_server::database::Location;
+use podlab_class_server::replica::Replica;
+use podlab_class_server::results::Grader;
+use podlab_class_server::server::{self, Options};
+use podlab_class_server::tls::Trust;
+use podlab_class_server::{now, pages};
+use podlab_classroom::class::{Class, Settings};
+use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::handout::ClassLesson;
+use podlab_scenario::Language;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
@@ -192,7 +192,7 @@ pub(super) fn class_with(seats: usize) -> Class {
     for name in (0..seats).map(|number| format!("Seat {number}")) {
         let joined =
             Event::Joined { secret: name.clone(), nonce: name.clone(), name, seats_max: seats };
-        class.apply(now(), joined).unwrap();
+        joined.apply(&mut class, now(), LogVersion::CURRENT).unwrap();
     }
     class
 }

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
-use podlab::class_server::now;
-use podlab::classroom::class::Class;
+use podlab_class_server::now;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use podlab::classroom::class::Class;
 use podlab_classroom::blackboard::Blackboard;
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, LogVersion};
 use podlab_tui::app::web::{Occasion, Page};
 

@@ -10,8 +10,8 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::runtime::Runtime;
 
-use podlab::class_server::client::{Address, Client};
-use podlab::class_server::tls::Trust;
+use podlab_class_server::client::{Address, Client};
+use podlab_class_server::tls::Trust;
 
 use crate::harness::{Judge, isolated, program, real};
 

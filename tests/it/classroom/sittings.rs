@@ -3,24 +3,24 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use podlab::classroom::class::{Class, Settings};
-use podlab::classroom::handout::ClassLesson;
-use podlab::classroom::protocol::AttemptId;
-use podlab::classroom::seat_client::SavedSeat;
-use podlab::scenario::Language;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
 use podlab_classroom::arrangements::Arrangements;
+use podlab_classroom::class::{Class, Settings};
 use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::protocol::AttemptId;
+use podlab_classroom::seat_client::SavedSeat;
 use podlab_classroom::sitting::deadline_of;
+use podlab_scenario::Language;
 use podlab_scenario::paper::Source;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 
 use super::access::{seated, upload};
 use super::results::{in_exam, inputs, send_exam, words};
 use super::server::{EXAM, LESSON, Server};
 use super::workshop::{Room, TEACHER};
-use crate::harness::{podlab, slow};
+use crate::harness::{fields, podlab, slow};
 
 const VARIED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/varied.yaml");
 /// The time limit of the exam in both files.
@@ -246,15 +246,15 @@ fn every_paper_of_an_authors_exam_is_tested_and_a_wrong_vary_is_refused() {
 #[test]
 fn the_papers_of_a_drawn_exam_have_the_same_tasks_with_other_names() {
     for name in ["exam-ckad-3", "exam-cka-full-3", "exam-kcna-full-3"] {
-        let exam = podlab::scenario::draw::find(name).unwrap();
+        let exam = podlab_scenario::draw::find(name).unwrap();
         let source = Source::of(&exam).unwrap();
         let papers =
-            [0, 1].map(|number| podlab::scenario::load(name, &source.text(number)).unwrap());
+            [0, 1].map(|number| podlab_scenario::load::load(name, &source.text(number)).unwrap());
         let [first, second] = papers.each_ref().map(|paper| &paper.spec().steps);
-        assert_eq!(*first, exam.spec().steps);
-        assert_ne!(first, second);
+        assert_eq!(fields(first), fields(&exam.spec().steps));
+        assert_ne!(fields(first), fields(second));
 
-        let scoring = |step: &podlab::scenario::spec::Step| {
+        let scoring = |step: &podlab_scenario::format::Step| {
             let ask = step.predict.as_ref().map(|question| question.ask.clone());
             (
                 step.points(),

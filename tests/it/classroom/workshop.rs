@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
 
-use podlab::class_server::secret::random_number;
-use podlab::classroom::connection::{Call, Channel, Reply, Transport};
-use podlab::classroom::seat_client::{SavedSeat, SeatClient};
-use podlab::classroom::teacher_client::TeacherClient;
-use podlab::tui::App;
 use podlab_app::lab::playback::Audience;
+use podlab_class_server::secret::random_number;
+use podlab_classroom::connection::{Call, Channel, Reply, Transport};
+use podlab_classroom::seat_client::{SavedSeat, SeatClient};
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_tui::App;
 
 use super::server::{RUNTIME, Server};
 use crate::harness::{Terminal, at_home, podlab, press, slow};
@@ -267,7 +267,7 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
     room.server.restart();
     room.does(laptop, "", "SECRET nudge");
 
-    let typed = podlab::classroom::protocol::grouped(&secret).to_lowercase();
+    let typed = podlab_classroom::protocol::grouped(&secret).to_lowercase();
     let phone = room
         .sit_down(SavedSeat::new(RUNTIME.block_on(room.server.client().join(&typed, "")).unwrap()));
     room.does(phone, "'label namespace offline from=phone' enter", "labeled");
@@ -277,7 +277,7 @@ fn a_lost_connection_a_closed_laptop_and_a_second_device_lead_to_the_same_seat()
 
     // What was done before the next lesson came is handed in first.
     press(&mut room.apps[laptop], "'create configmap flag' enter");
-    room.apps[laptop].session_mut().unwrap().run_for(podlab::engine::SimDuration::from_secs(1));
+    room.apps[laptop].session_mut().unwrap().run_for(podlab_engine::SimDuration::from_secs(1));
     let mut asleep = std::mem::replace(&mut room.apps[laptop], at_home());
     room.does(TEACHER, "", "Joined: 1");
     room.does(TEACHER, "n enter", "hello-pod");

@@ -1,7 +1,7 @@
 //! Tests of ServiceAccount token Secrets.
 
-use podlab::client::DeleteOptions;
-use podlab::model::Kind;
+use podlab_client::DeleteOptions;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::Harness;

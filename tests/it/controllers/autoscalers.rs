@@ -1,7 +1,7 @@
 //! The controller of HorizontalPodAutoscalers.
 
 use insta::assert_snapshot;
-use podlab::controllers::horizontal_pod_autoscaler::normalize::{Bounds, ScaleHistory};
+use podlab_controllers::horizontal_pod_autoscaler::normalize::{Bounds, ScaleHistory};
 use podlab_engine::SimTime;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! Tests of the garbage collector's propagation policies.
 
-use podlab::client::{DeleteOptions, Propagation};
-use podlab::model::{Kind, Meta};
+use podlab_client::{DeleteOptions, Propagation};
+use podlab_model::{Kind, Meta};
 
 use super::harness::{Harness, deployment};
 

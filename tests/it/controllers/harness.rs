@@ -4,15 +4,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::apiserver::Standalone;
-use podlab::client::{
+use podlab_apiserver::Standalone;
+use podlab_client::{
     Body, CallId, Component, Ctx, DeleteOptions, Effect, EffectBuffer, Identity, Incoming, Outcome,
     PatchType, Payload, Request, Subresource, User, Verb,
 };
-use podlab::controllers::{ControllerManager, Options};
-use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Sort, Stream, Trace};
-use podlab::model::core::{Node, NodeCondition, NodeStatus, PodCondition};
-use podlab::model::{Kind, Meta, Object, ObjectKey, Pod, decode, time};
+use podlab_controllers::{ControllerManager, Options};
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Sort, Stream, Trace};
+use podlab_model::core::{Node, NodeCondition, NodeStatus, PodCondition};
+use podlab_model::decode::decode;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 use serde_json::{Value, json};
 
 use crate::harness::api_server;

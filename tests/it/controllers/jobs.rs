@@ -1,6 +1,6 @@
 //! Jobs with a selector of their own.
 
-use podlab::model::{Kind, Meta};
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use super::harness::Harness;

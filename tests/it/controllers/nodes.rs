@@ -1,7 +1,7 @@
 //! Tests of unreachable and deleted nodes, and of Pod CIDR allocation.
 
-use podlab::engine::Sort;
-use podlab::model::{Kind, Meta};
+use podlab_engine::Sort;
+use podlab_model::{Kind, Meta};
 use serde_json::{Value, json};
 
 use super::harness::Harness;

@@ -1,6 +1,6 @@
 //! Tests of the EndpointSlice controller.
 
-use podlab::model::{Kind, Meta};
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use super::harness::{Harness, deployment};

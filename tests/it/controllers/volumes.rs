@@ -1,8 +1,8 @@
 //! Tests of the PersistentVolume controller.
 
-use podlab::client::DeleteOptions;
-use podlab::engine::Sort;
-use podlab::model::Kind;
+use podlab_client::DeleteOptions;
+use podlab_engine::Sort;
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
 use super::harness::Harness;

@@ -1,8 +1,8 @@
 //! Tests of the Deployment, ReplicaSet and namespace controllers.
 
-use podlab::client::DeleteOptions;
-use podlab::engine::{SimDuration, Sort};
-use podlab::model::{Kind, Meta};
+use podlab_client::DeleteOptions;
+use podlab_engine::{SimDuration, Sort};
+use podlab_model::{Kind, Meta};
 use serde_json::json;
 
 use super::harness::{Harness, deployment};

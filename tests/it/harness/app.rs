@@ -2,15 +2,14 @@
 
 use std::sync::Arc;
 
-use podlab::cli::play::Options;
-use podlab::cluster::Input;
-use podlab::scenario::Scenario;
-use podlab::tui::screenshot::Keys;
-use podlab::tui::theme::Theme;
-use podlab::tui::{App, picture};
 use podlab_app::state::preferences::Keyboard;
+use podlab_cli::play::Options;
+use podlab_cluster::Input;
+use podlab_scenario::Scenario;
 use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
-use podlab_tui::screenshot::run_keys_on;
+use podlab_tui::screenshot::{Keys, run_keys_on};
+use podlab_tui::theme::Theme;
+use podlab_tui::{App, picture};
 
 use super::new_app;
 

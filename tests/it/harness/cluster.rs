@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab::apiserver::Standalone;
-use podlab::cluster::{Cluster, ClusterSpec, Input, NodePool};
-use podlab::engine::trace::Recording;
-use podlab::engine::{Seed, SimDuration, SimTime};
-use podlab::machine::Catalogue;
+use podlab_apiserver::Standalone;
+use podlab_cluster::{Cluster, ClusterSpec, Input, NodePool};
+use podlab_engine::trace::Recording;
+use podlab_engine::{Seed, SimDuration, SimTime};
+use podlab_machine::Catalogue;
 
 use super::memo::Memo;
 

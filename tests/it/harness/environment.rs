@@ -6,9 +6,9 @@ use std::io::{self, Write};
 use std::process::Command;
 use std::sync::Arc;
 
-use podlab::cli::play::{self, Options};
-use podlab::scenario::Scenario;
-use podlab::tui::App;
+use podlab_cli::play::{self, Options};
+use podlab_scenario::Scenario;
+use podlab_tui::App;
 use portable_pty::CommandBuilder;
 
 const HOME: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/home");
@@ -55,7 +55,7 @@ pub(crate) fn cli_main(
     err: &mut dyn Write,
 ) -> u8 {
     isolate_this_process();
-    podlab::cli::main(words, out, err)
+    podlab_cli::main(words, out, err)
 }
 
 /// Builds the app in this process.

@@ -2,12 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab::scenario::test::check_solution;
-use podlab::scenario::{Run, Scenario, Size, catalog};
-use podlab::session::history::history;
 use podlab_app::why::Intended;
 use podlab_explain::diagnosis::{diagnose, unwell};
-use podlab_scenario::format::ScenarioSpec;
+use podlab_scenario::test::check_solution;
+use podlab_scenario::{Run, Scenario, Size, catalog};
+use podlab_session::history::history;
 
 use super::memo::Memo;
 
@@ -57,7 +56,7 @@ fn assert_why_is_content(run: &Run) {
     let found = unwell(run.cluster(), usize::MAX);
     let causes: Vec<_> =
         found.iter().map(|it| diagnose(run.cluster(), it).cause().finding.id).collect();
-    for reason in &ScenarioSpec::of(lesson).leaves {
+    for reason in &lesson.spec().leaves {
         assert!(causes.contains(&&**reason), "{} does not leave {reason}", lesson.name());
     }
 }

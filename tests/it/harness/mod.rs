@@ -33,3 +33,8 @@ pub(crate) use terminal::Terminal;
 #[cfg(unix)]
 pub(crate) use terminal::command;
 pub(crate) use workloads::{assert_no_failing_controllers, assert_output, settled_cluster};
+
+/// All fields of a value, to compare types that have no `==`.
+pub(crate) fn fields(value: &impl std::fmt::Debug) -> String {
+    format!("{value:?}")
+}

@@ -1,7 +1,7 @@
 //! Scripts in the language of a lesson's solutions, played in a bare cluster.
 
-use podlab::cluster::{Cluster, Input};
-use podlab::scenario::command::Command;
+use podlab_cluster::{Cluster, Input};
+use podlab_scenario::command::Command;
 
 use super::{kubectl, kubectl_ok};
 

@@ -1,6 +1,6 @@
 //! A cluster whose controllers have done their work, and what tests ask of it.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::{booted, kubectl, kubectl_with_stdin, wait};
 

@@ -1,6 +1,6 @@
 //! Arguments, settings and variables that the programs of well-known images take or refuse.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{assert_output, booted, kubectl, kubectl_ok, wait};
 

@@ -97,7 +97,7 @@ fn charts_find_their_versions_and_secrets() {
 
 #[test]
 fn the_images_of_the_kubernetes_tests_exist() {
-    use podlab::machine::image::{Catalogue, Reference};
+    use podlab_machine::image::{Catalogue, Reference};
     let catalogue = Catalogue::built_in().unwrap();
     for name in [
         "agnhost:2.55",
@@ -145,7 +145,7 @@ fn arguments_replace_the_cmd_of_system_and_test_images() {
 
 #[test]
 fn debian_variants_exist_by_rule() {
-    use podlab::machine::image::{Catalogue, Reference};
+    use podlab_machine::image::{Catalogue, Reference};
     let catalogue = Catalogue::built_in().unwrap();
     let exists = |name| catalogue.get(&Reference::parse(name).unwrap()).is_some();
     assert!(

@@ -1,7 +1,7 @@
 //! Under a CPU limit, the work of a request and of a start waits for its quota.
 
 use insta::assert_snapshot;
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{slow, wait};
 use crate::workstation::{empty_sandbox, run, sh};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 use podlab_scenario::{Run, load};
 
 use crate::harness::{slow, wait};

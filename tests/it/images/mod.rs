@@ -13,7 +13,7 @@ mod nginx;
 mod tools;
 mod web_servers;
 
-use podlab::cluster::{Cluster, ClusterSpec};
+use podlab_cluster::{Cluster, ClusterSpec};
 
 use crate::harness::{booted_with, kubectl, kubectl_with_stdin, wait};
 

@@ -111,9 +111,8 @@ fn short_scripts_run_and_others_say_so() {
 
 #[test]
 fn a_long_row_of_minus_signs_is_refused_by_promql() {
-    let error =
-        podlab::machine::program::prometheus::parse::parse(&format!("{}1", "-".repeat(50_000)))
-            .unwrap_err();
+    let error = podlab_guest_program::prometheus::parse::parse(&format!("{}1", "-".repeat(50_000)))
+        .unwrap_err();
     assert!(error.contains("nested too deeply"), "{error}");
 }
 

@@ -7,8 +7,8 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use podlab::engine::SimDuration;
-use podlab::session::Session;
+use podlab_engine::SimDuration;
+use podlab_session::Session;
 use tempfile::TempDir;
 
 use crate::harness::{Judge, isolated, podlab, program, real, slow, small_lesson};
@@ -170,7 +170,7 @@ spec:
     app/menu.yaml: '{apiVersion: v1, kind: ConfigMap, metadata: {name: menu}, data: {tea: stale}}'
     own/Dockerfile: FROM nginx:1.27
 ";
-    let scenario = podlab::scenario::load("mine.yaml", lesson).unwrap();
+    let scenario = podlab_scenario::load::load("mine.yaml", lesson).unwrap();
     let mut session = Session::open(scenario.into(), 1).unwrap();
     let text = "docker build -t ann/tea:1 own".to_owned();
     let script = podlab_cluster::workstation::ScriptInput { number: 1, text, ..Default::default() };

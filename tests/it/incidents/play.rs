@@ -1,7 +1,7 @@
 //! Incidents on the command line, at home and in a night on call.
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Run, draw};
+use podlab_engine::SimDuration;
+use podlab_scenario::{Run, draw};
 
 use crate::harness::{isolated, podlab, program, slow, sweep};
 
@@ -63,7 +63,7 @@ fn a_folder_of_a_team_gets_a_mistake_and_a_complaint() {
 fn the_fifth_night_has_two_bad_releases_that_its_solution_repairs() {
     let night = draw::find("night-5").unwrap();
     let stories =
-        night.spec().steps.iter().map(|step| step.say.get(podlab::scenario::Language::English));
+        night.spec().steps.iter().map(|step| step.say.get(podlab_scenario::Language::English));
     assert_eq!(stories.filter(|it| it.contains("is deployed from the folder")).count(), 2);
 
     let mut run = Run::open(night.clone(), 1).unwrap();

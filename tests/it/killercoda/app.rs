@@ -1,11 +1,12 @@
 //! A learner plays the pages in the app and in the plain mode.
 
-use podlab::engine::SimDuration;
-use podlab::scenario::Language;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
-use podlab::tui::App;
-use podlab::tui::plain::{Block, PlainMode};
+use podlab_app::plain::block::Block;
+use podlab_engine::SimDuration;
+use podlab_scenario::Language;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
+use podlab_tui::App;
+use podlab_tui::plain::PlainMode;
 
 use super::shop_session;
 use crate::harness::{assert_shows, at_home, press, slow};

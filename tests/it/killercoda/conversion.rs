@@ -1,7 +1,8 @@
 //! From a folder to the text of a scenario.
 
-use podlab::scenario::killercoda::{Converted, convert};
-use podlab::scenario::{Folder, load};
+use podlab_scenario::Folder;
+use podlab_scenario::killercoda::{Converted, convert};
+use podlab_scenario::load::load;
 
 const BACKEND: &str = r#""backend": {"imageid": "kubernetes-kubeadm-1node"}"#;
 

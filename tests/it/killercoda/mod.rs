@@ -8,9 +8,9 @@ mod verdicts;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-use podlab::cli::sources;
-use podlab::scenario::Scenario;
-use podlab::session::Session;
+use podlab_cli::sources;
+use podlab_scenario::Scenario;
+use podlab_session::Session;
 
 fn course() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/killercoda/course")

@@ -2,7 +2,7 @@
 
 use insta::assert_snapshot;
 
-use podlab::scenario::catalog;
+use podlab_scenario::catalog;
 
 use crate::harness::{app_with, assert_shows, slow};
 use crate::workstation::run;

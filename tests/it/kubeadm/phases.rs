@@ -2,7 +2,7 @@
 
 use insta::assert_snapshot;
 
-use podlab::cluster::{Cluster, ClusterSpec, NodePool, Setup};
+use podlab_cluster::{Cluster, ClusterSpec, NodePool, Setup};
 
 use crate::harness::{boot, booted_with, slow};
 use crate::workstation::{run, sh};

@@ -24,8 +24,8 @@ mod writing;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, Input};
-use podlab::engine::SimDuration;
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::SimDuration;
 
 use crate::harness::{booted, wait};
 

@@ -1,7 +1,7 @@
 //! What the kubelet keeps in its Node and Lease, and its credentials for images.
 
 use insta::assert_snapshot;
-use podlab::cluster::{Fault, Input};
+use podlab_cluster::{Fault, Input};
 
 use crate::workstation::{empty_sandbox, run, sh};
 

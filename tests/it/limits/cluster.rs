@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab::apiserver::{Body, Request, User, Verb};
-use podlab::cluster::{Addon, Cluster, Input};
-use podlab::engine::SimDuration;
-use podlab::model::limits::Limit;
-use podlab::model::{Kind, Object};
+use podlab_apiserver::{Body, Request, User, Verb};
+use podlab_cluster::{Addon, Cluster, Input};
+use podlab_engine::SimDuration;
+use podlab_model::limits::Limit;
+use podlab_model::{Kind, Object};
 
 use super::FILL_FILES;
 use crate::harness::{

@@ -1,6 +1,6 @@
 //! How the app and the commands of the program tell of a limit.
 
-use podlab::cli::attempt_folder::AttemptFolder;
+use podlab_cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
 use crate::harness::{assert_shows, at_home, press, slow};

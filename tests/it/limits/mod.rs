@@ -10,7 +10,7 @@ mod large_files;
 mod many_files;
 mod scripts;
 
-use podlab::model::limits::{self, Limit};
+use podlab_model::limits::{self, Limit};
 
 /// Stores 15 MiB in file after file, at little cost: zeros become real when something follows them.
 const FILL_FILES: &str = "i=0; while truncate -s 15M /f$i && echo x >> /f$i; do i=$((i+1)); done";
@@ -55,7 +55,7 @@ fn the_tables_in_the_docs_have_the_values_of_the_code() {
 #[test]
 fn the_largest_benchmark_is_within_the_limits() {
     for nodes in [1, 100, 1_000, 5_000] {
-        let pods = nodes * u64::from(podlab::session::bench::PODS_PER_NODE);
+        let pods = nodes * u64::from(podlab_session::bench::PODS_PER_NODE);
         assert!(Limit::Pods.for_nodes(nodes) > pods);
         assert!(Limit::Events.for_nodes(nodes) > 6 * pods + 10 * nodes);
     }

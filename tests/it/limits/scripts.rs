@@ -1,7 +1,7 @@
 //! Scripts that ask for much, or never end.
 
-use podlab::engine::SimDuration;
-use podlab::session::script::{Dialect, Script, ScriptEvent, Signal};
+use podlab_engine::SimDuration;
+use podlab_session::script::{Dialect, Script, ScriptEvent, Signal};
 
 use super::FILL_FILES;
 use crate::harness::slow;
@@ -41,7 +41,7 @@ fn a_large_range_is_whole_and_a_huge_one_is_refused() {
     assert_prints(&format!("set -- {}; echo $#", "{a,b}".repeat(14)), "16384\n");
 
     let refusal =
-        format!("a brace expansion of more than {} words", podlab::model::limits::SHELL_WORDS);
+        format!("a brace expansion of more than {} words", podlab_model::limits::SHELL_WORDS);
     assert_prints("echo {1..100000000}", &refusal);
     assert_prints("echo {1..2000}{1..2000}", &refusal);
     assert_prints("echo {1..1000} {1..999999}", &refusal);

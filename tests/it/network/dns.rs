@@ -1,7 +1,7 @@
 //! Tests of cluster DNS: the Corefile, CoreDNS outages and NodeLocal DNSCache.
 
-use podlab::cluster::trace::{Source, Trace};
-use podlab::cluster::{Addon, Cluster, DnsSpec, Fault, Input};
+use podlab_cluster::trace::{Source, Trace};
+use podlab_cluster::{Addon, Cluster, DnsSpec, Fault, Input};
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 
@@ -192,7 +192,7 @@ fn what_coredns_has_heard_it_goes_on_saying_without_an_api_server() {
     kubectl_ok(&mut cluster, "create service clusterip late --tcp=80");
     cluster.submit(Input::Fault(Fault::StopComponent {
         node: Some("master-1".into()),
-        component: podlab::cluster::ComponentName::KubeApiserver,
+        component: podlab_cluster::ComponentName::KubeApiserver,
     }));
     wait(&mut cluster, 60);
     assert!(trace(&cluster, "late").hops[0].what.contains("-> 10."));
@@ -295,7 +295,7 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
     let busy = cluster.name_servers().into_iter().find(|one| one.effort.questions > 0).unwrap().pod;
     let proxy = |is_up: bool| {
         let node = Some(node.as_str().into());
-        let component = podlab::cluster::ComponentName::KubeProxy;
+        let component = podlab_cluster::ComponentName::KubeProxy;
         if is_up {
             Fault::StartComponent { node, component }
         } else {

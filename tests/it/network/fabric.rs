@@ -1,9 +1,9 @@
 //! Tests of CNI plugins and links between nodes, and of the symptoms when they fail.
 
-use podlab::cluster::trace::Source;
-use podlab::cluster::{Cluster, Fault, Input, NetworkSpec, NodePool};
-use podlab::engine::SimDuration;
-use podlab::network::{LoadSource, LoadSpec, Outcome, Plugin};
+use podlab_cluster::trace::Source;
+use podlab_cluster::{Cluster, Fault, Input, NetworkSpec, NodePool};
+use podlab_engine::SimDuration;
+use podlab_network::{LoadSource, LoadSpec, Outcome, Plugin};
 
 use super::{cluster_with_plugin, trace_from};
 use crate::harness::{apply_ok, booted, booted_with, kubectl, kubectl_ok, wait};
@@ -195,7 +195,7 @@ fn a_plugin_that_is_gone_takes_the_node_with_it_and_leaves_its_pods() {
 
 #[test]
 fn routes_alone_need_one_segment_and_tunnels_do_not() {
-    let apart = |spec: &mut podlab::cluster::ClusterSpec| {
+    let apart = |spec: &mut podlab_cluster::ClusterSpec| {
         let pool = |name: &str, segment: &str| NodePool {
             name: name.into(),
             segment: segment.into(),
@@ -251,7 +251,7 @@ fn slow_and_lossy_wires_are_felt() {
 
 #[test]
 fn a_range_of_addresses_runs_out() {
-    let large = |spec: &mut podlab::cluster::ClusterSpec| {
+    let large = |spec: &mut podlab_cluster::ClusterSpec| {
         spec.nodes[0].count = 1;
         spec.nodes[0].allocatable.insert("pods".into(), "300".into());
         spec.nodes[0].allocatable.insert("cpu".into(), "64".into());

@@ -1,7 +1,7 @@
 //! Tests of the Gateway API: status conditions and routing.
 
-use podlab::cluster::trace::{Source, Target};
-use podlab::cluster::{Addon, Cluster};
+use podlab_cluster::trace::{Source, Target};
+use podlab_cluster::{Addon, Cluster};
 
 use super::ingress::{SHOP, cluster_with_addons, curl, tls_secret};
 use crate::harness::{apply_ok, kubectl, kubectl_ok, wait};

@@ -1,8 +1,8 @@
 //! Tests of external traffic: LoadBalancer Services with and without a controller, external IPs,
 //! and Ingresses.
 
-use podlab::cluster::trace::Source;
-use podlab::cluster::{Addon, Cluster, Fault, Input};
+use podlab_cluster::trace::Source;
+use podlab_cluster::{Addon, Cluster, Fault, Input};
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
@@ -385,7 +385,7 @@ fn haproxy_goes_straight_to_the_endpoints_whatever_the_nodes_have_programmed() {
     for node in ["node-1", "node-2", "node-3"] {
         cluster.submit(Input::Fault(Fault::StopComponent {
             node: Some(node.into()),
-            component: podlab::cluster::ComponentName::KubeProxy,
+            component: podlab_cluster::ComponentName::KubeProxy,
         }));
     }
     kubectl_ok(&mut cluster, "delete pod web --now");

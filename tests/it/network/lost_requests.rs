@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use podlab::cluster::{Cluster, Input};
-use podlab::engine::{SimDuration, SimTime};
-use podlab::network::{LoadSource, LoadSpec, Mode, Outcome};
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_network::{LoadSource, LoadSpec, Mode, Outcome};
 
 use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, slow, wait};
 

@@ -15,9 +15,9 @@ mod services;
 mod trace;
 mod traffic;
 
-use podlab::cluster::trace::{Source, Trace};
-use podlab::cluster::{Cluster, ClusterSpec, NetworkSpec, NodePool};
-use podlab::network::Plugin;
+use podlab_cluster::trace::{Source, Trace};
+use podlab_cluster::{Cluster, ClusterSpec, NetworkSpec, NodePool};
+use podlab_network::Plugin;
 
 use crate::harness::{apply_ok, booted_with, wait};
 

@@ -1,8 +1,8 @@
 //! The steps of the page "Debug Services" that are typed on a node.
 
-use podlab::cluster::{Addon, Cluster, ClusterSpec, NetworkSpec};
-use podlab::network::Plugin;
-use podlab::network::proxy::Mode;
+use podlab_cluster::{Addon, Cluster, ClusterSpec, NetworkSpec};
+use podlab_network::Plugin;
+use podlab_network::proxy::Mode;
 
 use crate::harness::{booted_with, play, play_ok};
 

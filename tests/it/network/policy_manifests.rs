@@ -1,6 +1,6 @@
 //! The policies of the reference model as NetworkPolicy manifests.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::reference_model::{Labels, Peer, Policy, PolicyPort, Rule};
 use crate::harness::{kubectl_ok, kubectl_with_stdin, wait};

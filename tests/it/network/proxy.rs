@@ -1,8 +1,8 @@
 //! Tests of kube-proxy: endpoint selection, session affinity, stale rules and conntrack.
 
-use podlab::cluster::trace::Source;
-use podlab::cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePool};
-use podlab::network::Mode;
+use podlab_cluster::trace::Source;
+use podlab_cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePool};
+use podlab_network::Mode;
 
 use super::trace_from;
 use crate::harness::{apply_ok, booted_with, cli_main, kubectl, kubectl_ok, wait};

@@ -1,7 +1,7 @@
 //! The cost of kube-proxy in a large cluster, and changing its mode.
 
-use podlab::cluster::{Addon, Cluster};
-use podlab::engine::SimDuration;
+use podlab_cluster::{Addon, Cluster};
+use podlab_engine::SimDuration;
 
 use crate::harness::{booted_with, kubectl, kubectl_ok};
 

@@ -4,9 +4,9 @@
 use std::fmt::Write;
 use std::net::Ipv4Addr;
 
-use podlab::cluster::Cluster;
-use podlab::cluster::trace::Source;
-use podlab::network::{Mode, Plugin};
+use podlab_cluster::Cluster;
+use podlab_cluster::trace::Source;
+use podlab_network::{Mode, Plugin};
 
 use super::cluster_with_plugin;
 use super::policy_manifests::apply_policies;

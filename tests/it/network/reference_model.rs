@@ -3,7 +3,7 @@
 
 use std::net::Ipv4Addr;
 
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 
 #[derive(Clone, Debug)]
 pub(super) struct ModelPod {

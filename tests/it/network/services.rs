@@ -1,6 +1,6 @@
 //! Tests of Service objects: defaults, validation, environment variables and endpoints.
 
-use podlab::cluster::{Cluster, NodePool};
+use podlab_cluster::{Cluster, NodePool};
 
 use super::trace_from;
 use crate::harness::{

@@ -2,9 +2,9 @@
 
 use std::fmt::Write;
 
-use podlab::cluster::Cluster;
-use podlab::cluster::trace::{Source, Trace};
-use podlab::engine::SimDuration;
+use podlab_cluster::Cluster;
+use podlab_cluster::trace::{Source, Trace};
+use podlab_engine::SimDuration;
 
 use crate::harness::{apply_ok, booted, kubectl, kubectl_ok};
 

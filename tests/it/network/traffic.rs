@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use podlab::cluster::{Cluster, Input};
-use podlab::engine::SimDuration;
-use podlab::network::{LoadSource, LoadSpec, Outcome};
+use podlab_cluster::{Cluster, Input};
+use podlab_engine::SimDuration;
+use podlab_network::{LoadSource, LoadSpec, Outcome};
 
 use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, slow, wait};
 

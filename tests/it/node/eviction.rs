@@ -1,9 +1,9 @@
 //! Tests of node-pressure eviction (memory, disk, inodes) and image garbage collection.
 
-use podlab::engine::SimDuration;
-use podlab::machine::Credentials;
-use podlab::machine::cri::RegistryState;
-use podlab::model::Kind;
+use podlab_engine::SimDuration;
+use podlab_machine::Credentials;
+use podlab_machine::cri::RegistryState;
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
 use super::harness::World;
@@ -134,7 +134,7 @@ fn a_registry_that_wants_a_login_lets_in_whoever_has_one() {
     let mut world = World::new();
     world.machine.registries_mut().insert("docker.io".into(), RegistryState::Private);
     let now = world.now;
-    let cause = podlab::engine::CauseId::NONE;
+    let cause = podlab_engine::CauseId::NONE;
     world.machine.pull_image(now, "nginx:1.27", Vec::new(), cause).unwrap();
     let events = world.machine.advance(now + SimDuration::from_secs(60));
     assert!(format!("{events:?}").contains("pull access denied"), "{events:?}");

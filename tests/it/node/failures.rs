@@ -1,6 +1,6 @@
 //! Pods that do not come up: crash loops, images, commands, configuration, init containers, memory.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;
@@ -315,7 +315,7 @@ fn a_node_that_lost_its_power_runs_its_pods_in_new_sandboxes() {
     world.run_for(6);
     world.timeline.clear();
     let now = world.now;
-    world.machine.power_off(now, podlab::engine::CauseId::NONE);
+    world.machine.power_off(now, podlab_engine::CauseId::NONE);
     world.machine.power_on(now);
     world.restart_kubelet();
     world.run_for(6);

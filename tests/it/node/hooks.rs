@@ -1,6 +1,6 @@
 //! Tests of container shutdown: signals, lifecycle hooks and grace periods.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,6 +1,6 @@
 //! Tests of node registration and the basic Pod lifecycle.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

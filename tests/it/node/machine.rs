@@ -1,7 +1,7 @@
 //! Tests of host access as with `kubectl debug node/…`: files under `/host`, tools after
 //! `chroot /host`.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,7 +1,7 @@
 //! Tests of file permissions under a security context: users, groups, read-only root. The Pod and
 //! its output are from the Kubernetes documentation page "Configure a Security Context".
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

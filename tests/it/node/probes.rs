@@ -1,6 +1,6 @@
 //! Tests of liveness, readiness and startup probes.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,6 +1,6 @@
 //! Tests of a Pod's processes: zombie reaping, shared namespaces, PID limits and CPU limits.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
 use super::harness::World;

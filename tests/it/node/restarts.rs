@@ -1,6 +1,6 @@
 //! Tests of container restart back-off and restart rules.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,6 +1,6 @@
 //! Tests of graceful node shutdown.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::{Value, json};
 
 use super::harness::World;

@@ -1,6 +1,6 @@
 //! What the kubelet makes of tiny limits, another operating system, users, and redirected probes.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use crate::harness::{apply_ok, assert_output, booted, kubectl, kubectl_ok, wait};
 

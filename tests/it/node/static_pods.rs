@@ -1,6 +1,6 @@
 //! Tests of static Pods.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,7 +1,7 @@
 //! Tests of Pods stuck in Terminating because the CNI plugin fails to tear down their network.
 
-use podlab::kubelet::NodeNetwork;
-use podlab::model::Kind;
+use podlab_kubelet::NodeNetwork;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -1,7 +1,7 @@
 //! Tests of Pod termination and status reporting, as observed on a real kubelet.
 
-use podlab::model::Kind;
-use podlab::model::core::PodStatus;
+use podlab_model::Kind;
+use podlab_model::core::PodStatus;
 use serde_json::{Value, json};
 
 use super::harness::World;

@@ -1,6 +1,6 @@
 //! Tests of volume mounts in containers.
 
-use podlab::model::Kind;
+use podlab_model::Kind;
 use serde_json::json;
 
 use super::harness::World;

@@ -2,10 +2,11 @@
 
 use std::fs;
 
-use podlab::cluster::Input;
-use podlab::scenario::{Folder, bundle, catalog};
-use podlab::session::Session;
 use podlab_app::outgoing::{Consent, attempt_text};
+use podlab_cluster::Input;
+use podlab_scenario::bundle::bundle;
+use podlab_scenario::{Folder, catalog};
+use podlab_session::Session;
 
 use super::{LESSON, folder_with, session_of};
 use crate::harness::{Terminal, podlab, slow};
@@ -73,8 +74,8 @@ fn a_report_is_written_only_once_the_user_agrees() {
 #[test]
 fn the_secrets_of_a_scenario_need_consent_only_if_the_attempt_does_not_record_their_source() {
     let lesson = LESSON.replace("[app]", "[{apiVersion: v1, kind: Secret, metadata: {name: db}}]");
-    let scenario = podlab::scenario::load("mine.yaml", &lesson).unwrap();
-    let text = podlab::session::attempt::Header::new(&scenario, 1).line();
+    let scenario = podlab_scenario::load::load("mine.yaml", &lesson).unwrap();
+    let text = podlab_session::attempt::Header::new(&scenario, 1).line();
     let earlier = text.replace(r#""ignoredFiles":[],"#, "");
     let folder = folder_with(&[("now.jsonl", &text), ("earlier.jsonl", &earlier)]);
 

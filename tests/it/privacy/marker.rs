@@ -125,7 +125,7 @@ fn nothing_that_podlab_writes_or_sends_has_the_marker() {
 
     // The web app makes its links and exported attempts with this function.
     let session =
-        session_of(podlab::cli::sources::from_file(&folder.join("lesson.yaml")).unwrap(), &[]);
+        session_of(podlab_cli::sources::from_file(&folder.join("lesson.yaml")).unwrap(), &[]);
     assert!(attempt_text(&session, Consent::NotGiven).is_err());
 
     // Only the stored attempt needs the real values, and it stays on the computer.

@@ -12,9 +12,9 @@ use std::path::Path;
 use std::sync::Arc;
 
 use k8s_openapi::ByteString;
-use podlab::engine::SimDuration;
-use podlab::scenario::Scenario;
-use podlab::session::Session;
+use podlab_engine::SimDuration;
+use podlab_scenario::Scenario;
+use podlab_session::Session;
 use tempfile::TempDir;
 
 /// Every private value in these tests has this in it.

@@ -1,12 +1,14 @@
 //! A saved session repeats what the user has done, without the values that they have kept private.
 
-use podlab::engine::SimDuration;
-use podlab::model::yaml;
-use podlab::scenario::{Folder, bundle, load};
-use podlab::session::Session;
 use podlab_app::outgoing::{Consent, FileCheck, HomeFile};
 use podlab_app::state::origin::Origin;
+use podlab_engine::SimDuration;
+use podlab_model::yaml;
+use podlab_scenario::Folder;
+use podlab_scenario::bundle::bundle;
 use podlab_scenario::failure::{self, Plan, Script, Starter};
+use podlab_scenario::load::load;
+use podlab_session::Session;
 use serde_json::{Value, json};
 
 use super::{MARKER, folder_with, has_marker, session_of};

@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Language, Scenario, load, test};
-use podlab::session::Session;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
+use podlab_engine::SimDuration;
+use podlab_scenario::load::load;
+use podlab_scenario::test::test;
+use podlab_scenario::{Language, Scenario};
+use podlab_session::Session;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
 
 use super::{Release, V0_2, V0_3};
 use crate::harness::slow;

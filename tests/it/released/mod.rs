@@ -1,14 +1,10 @@
 //! What released versions of podlab wrote opens whole. The files in each folder were written by the
 //! commit of that name and never change.
 
-mod adapters;
 mod experiments;
 mod fingerprints;
 mod lessons;
-mod machine;
-mod paths;
 mod renamed_pods;
-mod screens;
 mod teaching;
 
 use std::fs;
@@ -18,10 +14,10 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use podlab::session::Progress;
-use podlab::session::attempt::{Attempt, scenario_hash};
 use podlab_scenario::course::Course;
 use podlab_scenario::load_stored;
+use podlab_session::Progress;
+use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::review::Log;
 use podlab_tui::app::course;
 

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab::engine::SimDuration;
-use podlab::model::{Meta, Pod};
-use podlab::scenario::Language;
-use podlab::session::attempt::Attempt;
-use podlab::session::grade::Grade;
-use podlab::session::{Fault, Session};
+use podlab_engine::SimDuration;
+use podlab_model::{Meta, Pod};
+use podlab_scenario::Language;
+use podlab_session::attempt::Attempt;
+use podlab_session::grade::Grade;
+use podlab_session::{Fault, Session};
 
 use super::{Release, V0_2, V0_3, V0_4, V0_5, V0_6};
 use crate::harness::slow;
@@ -28,11 +28,12 @@ fn with_daemon_set(text: &str) -> Attempt {
     });
 
     let mut attempt = Attempt::parse("sample", text).unwrap();
-    let spec = &mut Arc::make_mut(&mut Arc::make_mut(&mut attempt.scenario).file).spec;
-    for host in spec.steps.iter_mut().filter_map(|step| step.task.as_mut()?.host.as_mut()) {
-        host.manifests.insert(0, daemon_set.clone());
-    }
-    spec.manifests.insert(0, daemon_set);
+    Arc::make_mut(&mut attempt.scenario).edit(|spec| {
+        for host in spec.steps.iter_mut().filter_map(|step| step.task.as_mut()?.host.as_mut()) {
+            host.manifests.insert(0, daemon_set.clone());
+        }
+        spec.manifests.insert(0, daemon_set);
+    });
     attempt
 }
 
@@ -89,8 +90,10 @@ fn the_earlier_samples_keep_their_points_beside_an_unrelated_daemon_set() {
 #[test]
 fn names_are_found_again_when_the_hash_of_the_template_has_changed() {
     let mut attempt = with_daemon_set(&by_name());
-    let spec = &mut Arc::make_mut(&mut Arc::make_mut(&mut attempt.scenario).file).spec;
-    spec.manifests[1]["spec"]["template"]["metadata"]["annotations"] = json!({"new": "default"});
+    Arc::make_mut(&mut attempt.scenario).edit(|spec| {
+        spec.manifests[1]["spec"]["template"]["metadata"]["annotations"] =
+            json!({"new": "default"});
+    });
 
     assert_eq!(points(attempt), 3);
 }

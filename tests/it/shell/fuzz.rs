@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab::engine::{CauseId, SimDuration, SimTime};
-use podlab::machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig, Signal};
+use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig, Signal};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngSeed, TestRunner};

@@ -15,7 +15,7 @@ mod refusals;
 
 use std::path::Path;
 
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 
 use podlab_shell::Sandbox;
 use real_shell::RealShell;

@@ -5,8 +5,8 @@
 
 use std::sync::Arc;
 
-use podlab::engine::{CauseId, SimDuration, SimTime};
-use podlab::machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig, Signal};
+use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_machine::{Catalogue, ContainerConfig, Machine, MachineConfig, SandboxConfig, Signal};
 
 const GRACE: u64 = 30;
 

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab::engine::{CauseId, SimDuration, SimTime};
-use podlab::machine::{
+use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_machine::{
     Catalogue, ContainerConfig, ExecConfig, Machine, MachineConfig, MachineEventKind, SandboxConfig,
 };
 

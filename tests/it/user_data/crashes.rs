@@ -10,8 +10,8 @@ const PANICS: &str = "get podlab-test-panic";
 
 /// An attempt as the first release leaves it: without any note. The commands come a second apart.
 fn write_attempt(folder: &Path, lesson: &str, commands: &[&str], end_seconds: u64) {
-    let scenario = podlab::scenario::load("flag.yaml", lesson).unwrap();
-    let mut text = podlab::session::attempt::Header::new(&scenario, 1).line();
+    let scenario = podlab_scenario::load::load("flag.yaml", lesson).unwrap();
+    let mut text = podlab_session::attempt::Header::new(&scenario, 1).line();
     for (command, number) in commands.iter().zip(1_u64..) {
         let input =
             serde_json::json!({"atTerminal": {"invocation": number, "line": command, "files": {}}});

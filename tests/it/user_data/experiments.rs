@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use podlab::session::Progress;
+use podlab_session::Progress;
 
 use crate::harness::{Terminal, podlab, slow};
 

@@ -69,7 +69,7 @@ fn mode(path: &Path) -> u32 {
 }
 
 fn config(folder: &Path) -> Value {
-    podlab::model::yaml::read("config", &read(folder.join("kube/config"))).unwrap().remove(0).value
+    podlab_model::yaml::read("config", &read(folder.join("kube/config"))).unwrap().remove(0).value
 }
 
 fn entries(config: &Value, list: &str) -> Vec<String> {

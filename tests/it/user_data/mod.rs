@@ -23,7 +23,7 @@ mod progress;
 use std::fs;
 use std::path::Path;
 
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 
 /// A lesson that starts at once and is solved by `create configmap flag`.
 const LESSON: &str = "\

@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use podlab::tui::App;
-use podlab::tui::event::{Event, KeyCode, KeyEvent, KeyModifiers};
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
+use podlab_tui::App;
+use podlab_tui::event::Event;
 
 use super::LESSON;
 use crate::harness::{assert_shows, at_home, press, slow};
@@ -13,7 +14,7 @@ const MANIFEST: &str =
 
 fn in_lesson(keys: &str) -> App {
     let mut app = at_home();
-    app.open(Arc::new(podlab::scenario::load("flag.yaml", LESSON).unwrap())).unwrap();
+    app.open(Arc::new(podlab_scenario::load::load("flag.yaml", LESSON).unwrap())).unwrap();
     press(&mut app, keys);
     app
 }

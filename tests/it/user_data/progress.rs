@@ -4,12 +4,12 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::cli::play::Options;
-use podlab::cli::progress_file::ProgressFile;
-use podlab::session::{Progress, ProgressStore};
-use podlab::tui::App;
-use podlab::tui::theme::Theme;
+use podlab_cli::attempt_folder::AttemptFolder;
+use podlab_cli::play::Options;
+use podlab_cli::progress_file::ProgressFile;
+use podlab_session::{Progress, ProgressStore};
+use podlab_tui::App;
+use podlab_tui::theme::Theme;
 
 use super::{LESSON, folder_with, names, read};
 use crate::harness::{assert_shows, keys_in, new_app, press};
@@ -26,7 +26,7 @@ fn at_home(data: &Path) -> App {
 }
 
 fn play(app: &mut App, name: &str) {
-    let lesson = podlab::scenario::load(
+    let lesson = podlab_scenario::load::load(
         "flag.yaml",
         &LESSON.replace("name: flag", &format!("name: {name}")),
     );

@@ -11,8 +11,8 @@ mod survival;
 mod types;
 mod view;
 
-use podlab::cluster::{Cluster, ClusterSpec, Fault, Input};
-use podlab::model::yaml;
+use podlab_cluster::{Cluster, ClusterSpec, Fault, Input};
+use podlab_model::yaml;
 
 use crate::harness::{boot, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 

@@ -26,7 +26,7 @@ fn without_its_driver_a_cloud_disk_times_out() {
         "one",
         "AttachVolume.Attach failed for volume \"ebs.csi.aws.com-vol-1\" : timed out waiting for external-attacher of ebs.csi.aws.com CSI driver to attach volume vol-1",
     );
-    lab.apply(podlab::cluster::Addon::AwsEbsCsi.manifest());
+    lab.apply(podlab_cluster::Addon::AwsEbsCsi.manifest());
     assert_eq!(lab.write("one", "late"), "");
 }
 

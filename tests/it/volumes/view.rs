@@ -1,7 +1,7 @@
 //! What the storage view says of each chain.
 
-use podlab::model::Kind;
-use podlab::session::volume_chain::{Stage, VolumeChain, chain_starts};
+use podlab_explain::volume_chain::{Stage, VolumeChain, chain_starts};
+use podlab_model::Kind;
 
 use super::{claim, claimed, lab_with_claim, pod};
 

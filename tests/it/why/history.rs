@@ -1,15 +1,13 @@
 //! Tests of the `why` explanations: rollout status, deletion order, preemption and absent
 //! components.
 
-use podlab::cluster::{Cluster, ComponentName, Fault, Input};
-use podlab::engine::SimDuration;
-use podlab::model::{Kind, ObjectKey, Pod, Resource};
-use podlab::session::pod_termination::pod_terminations;
-use podlab::session::why::why;
-use podlab::session::{
-    AbsentComponent, DeletionCriterion, PreemptionCriterion, RolloutStatus, TerminationEvent,
-    TimedEvent, Why,
-};
+use podlab_cluster::{Cluster, ComponentName, Fault, Input};
+use podlab_engine::SimDuration;
+use podlab_explain::pod_termination::pod_terminations;
+use podlab_explain::why::why;
+use podlab_explain::{AbsentComponent, TerminationEvent, TimedEvent, Why};
+use podlab_model::{Kind, ObjectKey, Pod, Resource};
+use podlab_session::{DeletionCriterion, PreemptionCriterion, RolloutStatus};
 
 use crate::harness::{apply_ok, kubectl_ok, settled_cluster, wait};
 

@@ -7,9 +7,9 @@ mod ordinary;
 mod planted;
 mod slips;
 
-use podlab::scenario::{Language, Run};
-use podlab::tui::locale::Locale;
-use podlab::tui::why::{Answer, Question, Reader};
+use podlab_app::locale::Locale;
+use podlab_app::why::{Answer, Question, Reader};
+use podlab_scenario::{Language, Run};
 
 /// What *why* has found, in English and without trials.
 struct Found {

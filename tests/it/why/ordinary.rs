@@ -1,7 +1,7 @@
 //! Thirty ordinary broken things, each of which gets its cause in the first lines of the answer.
 //! They were written without a look at the examiners.
 
-use podlab::engine::SimDuration;
+use podlab_engine::SimDuration;
 
 use super::{ask, sandbox, sh};
 use crate::harness::{slow, sweep};

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use podlab::engine::SimDuration;
-use podlab::scenario::{Run, draw, fault_syntax};
-use podlab::tui::plain::Block;
-use podlab::tui::why::Reader;
+use podlab_app::plain::block::Block;
+use podlab_app::why::Reader;
+use podlab_engine::SimDuration;
+use podlab_scenario::{Run, draw, fault_syntax};
 
 use super::{ask, sandbox, sh};
 use crate::harness::{each_lesson, lesson_start, slow, sweep};
@@ -146,7 +146,7 @@ fn an_incident_is_found_from_the_customers_errors() {
         run.run_for(SimDuration::from_secs(270));
 
         for task in scenario.spec().steps.iter().map(|step| step.task.as_ref().unwrap()) {
-            let explanation = task.explanation.get(podlab::scenario::Language::English);
+            let explanation = task.explanation.get(podlab_scenario::Language::English);
             let (words, root) = INCIDENTS.iter().find(|it| explanation.contains(it.0)).unwrap();
             let found = ask(&run, &format!("load/{}", task.load.as_ref().unwrap()));
             assert!(found.root.contains(root), "{explanation}\n{}\n{}", found.problem, found.root);
@@ -261,11 +261,11 @@ fn the_trouble_at_the_start_is_found(lesson: &str) {
 
 /// The questions that a bare `why` offers about what is unwell.
 fn unwell(run: &Run) -> Vec<String> {
-    let locale = podlab::tui::locale::Locale::new(podlab::scenario::Language::English);
+    let locale = podlab_app::locale::Locale::new(podlab_scenario::Language::English);
     let cluster = run.cluster();
     let reader = Reader { cluster, locale: &locale, arrived_at: run.lesson().arrived_at() };
 
-    let offers = podlab::tui::plain::why::reply(&reader, &[]).unwrap_err();
+    let offers = podlab_app::plain::why::reply(&reader, &[]).unwrap_err();
     if offers[0] != Block::Text(locale.text("plain-why-unwell")) {
         return Vec::new();
     }

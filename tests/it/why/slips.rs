@@ -1,9 +1,8 @@
 //! Slips are planted in the manifests of the reference, and kubectl itself judges each correction.
 
-use podlab::engine::Seed;
-use podlab::scenario::Run;
+use podlab_engine::Seed;
 use podlab_explain::diagnosis::{Hunk, slips};
-use podlab_scenario::glossary;
+use podlab_scenario::{Run, glossary};
 use podlab_session::quoted;
 
 use super::{sandbox, sh};

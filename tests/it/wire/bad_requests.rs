@@ -7,7 +7,7 @@ use std::sync::Once;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use podlab::engine::{Seed, Stream};
+use podlab_engine::{Seed, Stream};
 use serde_json::{Value, json};
 
 use super::ServedCluster;
@@ -244,7 +244,7 @@ fn mangled_bodies_are_answered_with_a_status() {
     let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x", "labels": {"a": "b"}},
         "spec": {"containers": [{"name": "a", "image": "nginx", "ports": [{"containerPort": 80}]}], "nodeSelector": null}});
     let json = manifest.to_string().into_bytes();
-    let yaml = podlab::model::yaml::write(&manifest).into_bytes();
+    let yaml = podlab_model::yaml::write(&manifest).into_bytes();
     // A ConfigMap as protobuf: its envelope, its name, one entry.
     let proto =
         b"k8s\0\x0a\x0f\x0a\x02v1\x12\x09ConfigMap\x12\x0f\x0a\x05\x0a\x03abc\x12\x06\x0a\x01a\x12\x01b".to_vec();

@@ -3,7 +3,7 @@
 use rcgen::{CertificateParams, DnType, KeyPair};
 use serde_json::json;
 
-use podlab::model::ByteString;
+use podlab_model::ByteString;
 
 use super::ServedCluster;
 use crate::harness::{Judge, real, slow};

@@ -32,7 +32,7 @@ fn with_client<F: Future<Output = ()>>(served: &ServedCluster, run: impl FnOnce(
 }
 
 fn typed<T: serde::de::DeserializeOwned>(value: Value) -> T {
-    podlab::model::from_value(value).unwrap()
+    podlab_model::from_value(value).unwrap()
 }
 
 fn pod(name: &str, image: &str, command: &[&str]) -> Pod {

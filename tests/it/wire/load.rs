@@ -18,7 +18,7 @@ use kube::api::{
 };
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt};
-use podlab::engine::Sort;
+use podlab_engine::Sort;
 use serde_json::json;
 use tokio::sync::watch;
 
@@ -99,7 +99,7 @@ fn namespace_name(namespace: usize) -> String {
 }
 
 fn config(name: &str) -> ConfigMap {
-    podlab::model::from_value(
+    podlab_model::from_value(
         json!({"metadata": {"name": name}, "data": {"number": "0", "text": "x".repeat(200)}}),
     )
     .unwrap()
@@ -117,7 +117,7 @@ async fn run_against(plan: LoadPlan, server: &Server) -> Report {
     let namespaces: Api<Namespace> = Api::all(client.clone());
     for number in 0..NAMESPACES {
         let namespace =
-            podlab::model::from_value(json!({"metadata": {"name": namespace_name(number)}}))
+            podlab_model::from_value(json!({"metadata": {"name": namespace_name(number)}}))
                 .unwrap();
         namespaces.create(&PostParams::default(), &namespace).await.unwrap();
         let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &namespace_name(number));

@@ -36,13 +36,13 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use crate::harness::isolated;
-use podlab::cluster::{ClusterSpec, NodePool};
-use podlab::session::Session;
-use podlab::wire::identity::Identity;
-use podlab::wire::server::Server;
-use podlab::wire::serving::{self, Speed};
-use podlab::wire::session_channel::{self, SessionSender};
-use podlab::wire::{bare, kubeconfig};
+use podlab_cluster::{ClusterSpec, NodePool};
+use podlab_session::Session;
+use podlab_wire::identity::Identity;
+use podlab_wire::server::Server;
+use podlab_wire::serving::{self, Speed};
+use podlab_wire::session_channel::{self, SessionSender};
+use podlab_wire::{bare, kubeconfig};
 
 #[derive(Debug)]
 pub(super) struct CommandOutput {
@@ -66,7 +66,7 @@ impl ServedCluster {
         let now =
             std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
         let born =
-            podlab::model::time::Timestamp::from_second(i64::try_from(now).unwrap() - 25).unwrap();
+            podlab_model::time::Timestamp::from_second(i64::try_from(now).unwrap() - 25).unwrap();
         let spec = ClusterSpec {
             control_plane_nodes: false,
             nodes: vec![NodePool { count: 3, ..NodePool::default() }],
@@ -184,7 +184,7 @@ impl ServedCluster {
     /// Lets simulated time pass without waiting for it.
     pub(super) fn skip(&self, seconds: u64) {
         self.with_session(move |session| {
-            let until = session.cluster().now() + podlab::engine::SimDuration::from_secs(seconds);
+            let until = session.cluster().now() + podlab_engine::SimDuration::from_secs(seconds);
             while session.cluster().now() < until {
                 session.step();
             }

@@ -2,7 +2,7 @@
 
 use std::process::{Command, Stdio};
 
-use podlab::cluster::{ClusterSpec, NodePool};
+use podlab_cluster::{ClusterSpec, NodePool};
 
 use super::ServedCluster;
 use crate::harness::{Judge, boot, real, slow};

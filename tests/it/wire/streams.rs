@@ -6,9 +6,9 @@ use std::net::TcpStream;
 use std::process::{Child, Stdio};
 use std::time::Duration;
 
-use podlab::engine::{Journal, SimDuration, Sort};
-use podlab::session::history::history;
-use podlab::session::{Input, Session};
+use podlab_engine::{Journal, SimDuration, Sort};
+use podlab_session::history::history;
+use podlab_session::{Input, Session};
 
 use super::ServedCluster;
 use super::socket::Socket;

@@ -1,6 +1,6 @@
 //! Certificates for users and servers: from `openssl` through the API and back.
 
-use podlab::cluster::Cluster;
+use podlab_cluster::Cluster;
 
 use super::{cluster, sh};
 

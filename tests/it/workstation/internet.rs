@@ -1,7 +1,7 @@
 //! What the simulation has of the internet: well-known addresses, and a scenario's downloads.
 
 use insta::assert_snapshot;
-use podlab::cluster::{ClusterSpec, Download};
+use podlab_cluster::{ClusterSpec, Download};
 
 use super::killercoda::{spec, two_nodes};
 use super::{cluster, sh};

@@ -1,7 +1,7 @@
 //! The cluster of `profile: killercoda`, in which the workstation is the control plane node.
 
 use insta::assert_snapshot;
-use podlab::cluster::{Cluster, ClusterSpec, NodePool, Profile};
+use podlab_cluster::{Cluster, ClusterSpec, NodePool, Profile};
 
 use super::sh;
 use crate::harness::{boot, podlab, wait};

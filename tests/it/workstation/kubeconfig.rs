@@ -1,7 +1,7 @@
 //! The kubeconfig as a file: whom it reaches, as whom, and how the cluster follows it.
 
-use podlab::cluster::{Cluster, Fault, Input};
-use podlab::network::Plugin;
+use podlab_cluster::{Cluster, Fault, Input};
+use podlab_network::Plugin;
 
 use super::{cluster, sh};
 use crate::harness::{booted_with, kubectl, kubectl_ok, wait};

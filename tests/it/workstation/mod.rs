@@ -25,8 +25,8 @@ mod tools;
 mod tools_mistakes;
 mod vim;
 
-use podlab::cluster::workstation::ScriptInput;
-use podlab::cluster::{Cluster, Input};
+use podlab_cluster::workstation::ScriptInput;
+use podlab_cluster::{Cluster, Input};
 use podlab_scenario::{Run, catalog};
 
 use crate::harness::{Memo, booted, wait_until};

@@ -1,7 +1,7 @@
 //! `ssh` and `scp` from the workstation, and from machine to machine.
 
-use podlab::cluster::workstation::ScriptInput;
-use podlab::cluster::{Fault, Input};
+use podlab_cluster::workstation::ScriptInput;
+use podlab_cluster::{Fault, Input};
 
 use super::{cluster, sh};
 use crate::harness::wait;

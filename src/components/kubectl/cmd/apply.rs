@@ -23,7 +23,7 @@ use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
 
-pub const LAST_APPLIED: &str = well_known::LAST_APPLIED_ANNOTATION;
+pub(crate) const LAST_APPLIED: &str = well_known::LAST_APPLIED_ANNOTATION;
 pub(super) const FIELD_MANAGER: &str = "kubectl-client-side-apply";
 /// A patch is retried only after a conflict, and after a pause from the second retry on.
 const MAX_PATCH_RETRIES: usize = 5;
@@ -382,7 +382,7 @@ pub(super) fn warn_if_terminating(session: &mut Session<'_>, object: &Value) {
 }
 
 /// The object as apply would leave it, computed by a server-side dry run.
-pub fn server_dry_run(
+pub(crate) fn server_dry_run(
     session: &mut Session<'_>,
     manifest: &Manifest,
     validation: FieldValidation,
@@ -445,7 +445,7 @@ fn describe_target(manifest: &Manifest) -> String {
 
 /// The manifest with itself as an annotation (`GetModifiedConfiguration`).
 #[must_use]
-pub fn with_last_applied(manifest: &Value) -> Value {
+pub(crate) fn with_last_applied(manifest: &Value) -> Value {
     let mut value = manifest.clone();
 
     // The annotation must not contain its own earlier value, or it would grow with every apply.

@@ -12,7 +12,7 @@ use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::json::text_at;
 use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
-use crate::resources::{FetchResult, Query};
+use crate::resources::Query;
 use crate::session::{Session, into_object};
 
 /// Source: `cli-runtime/pkg/resource/builder.go`, `LocalResourceError`.
@@ -140,31 +140,6 @@ pub(crate) fn subresource(value: Option<&str>) -> Result<Subresource, Failure> {
     }
 }
 
-/// Applies `change` to each object and prints the result. Unchanged objects print nothing.
-///
-/// # Errors
-/// The errors of `change` and of the server, aggregated.
-pub(crate) fn patch_each(
-    session: &mut Session<'_>,
-    flags: &ChangeFlags,
-    found: &FetchResult,
-    operation: &str,
-    change: impl Fn(&mut Value) -> Result<(), Failure>,
-) -> Result<(), Failure> {
-    let format = flags.output.format()?;
-    let patcher = flags.patcher()?;
-    let dry_run = patcher.dry_run;
-    let mut failures = found.failures.clone();
-
-    session.each(&found.items, &mut failures, |session, item| {
-        let mut value = printed::value(&item.object);
-        change(&mut value)?;
-        let Some(value) = patcher.send_diff(session, &item.object, &value)? else { return Ok(()) };
-        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
-    })?;
-    Failure::aggregate(failures)
-}
-
 pub(super) fn check_local_dry_run(dry_run: DryRun) -> Result<(), Failure> {
     if dry_run == DryRun::Server {
         return Err(Failure::client(
@@ -230,7 +205,7 @@ pub(super) fn separate_documents(session: &mut Session<'_>, format: &Format, ind
 /// The Pod spec inside a Pod or the template of a workload.
 /// Source: `kubectl/pkg/polymorphichelpers/updatepodspec.go`.
 #[must_use]
-pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
+pub(crate) fn pod_spec(value: &mut Value) -> Option<&mut Value> {
     let pointer = match value.get("kind").and_then(Value::as_str)? {
         "Pod" => "/spec",
         "Deployment"
@@ -246,7 +221,7 @@ pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
 }
 
 #[must_use]
-pub fn no_pod_spec_error(value: &Value) -> Failure {
+pub(crate) fn no_pod_spec_error(value: &Value) -> Failure {
     let kind = text_at(value, "/kind");
     let name = text_at(value, "/metadata/name");
     let plural = output::kind_of(value).map_or(kind, |kind| kind.plural());
@@ -262,7 +237,7 @@ pub fn no_pod_spec_error(value: &Value) -> Failure {
 ///
 /// # Errors
 /// When a resource follows a pair.
-pub fn split_resources_and_pairs<'a>(
+pub(crate) fn split_resources_and_pairs<'a>(
     args: &'a [String],
     what: &str,
 ) -> Result<(&'a [String], &'a [String]), Failure> {
@@ -284,7 +259,7 @@ fn is_pair(arg: &str) -> bool {
 }
 
 #[must_use]
-pub fn no_resources_error() -> Failure {
+pub(crate) fn no_resources_error() -> Failure {
     Failure::client(
         "one or more resources must be specified as <resource> <name> or <resource>/<name>",
     )

@@ -38,7 +38,7 @@ fn exists(pod: &Pod, name: &str) -> bool {
 ///
 /// # Errors
 /// When there is no such container.
-pub fn choose(
+pub(crate) fn choose(
     session: &mut Session<'_>,
     pod: &Pod,
     wanted: Option<&str>,
@@ -105,7 +105,7 @@ fn first_notice(pod: &Pod) -> Option<String> {
 }
 
 #[must_use]
-pub fn has_tty(pod: &Pod, name: &str) -> bool {
+pub(crate) fn has_tty(pod: &Pod, name: &str) -> bool {
     let spec = &pod.spec;
     spec.containers
         .iter()
@@ -120,7 +120,7 @@ pub fn has_tty(pod: &Pod, name: &str) -> bool {
 
 /// The names of all containers in the order in which `--all-containers` takes them.
 #[must_use]
-pub fn in_log_order(pod: &Pod) -> Vec<String> {
+pub(crate) fn in_log_order(pod: &Pod) -> Vec<String> {
     let spec = &pod.spec;
     let init = spec.init_containers.iter().flatten().map(|container| container.name.clone());
     let regular = spec.containers.iter().map(|container| container.name.clone());

@@ -352,7 +352,7 @@ pub(super) fn deleted_line(
 ///
 /// # Errors
 /// When `deadline` comes first.
-pub fn wait_deleted(
+pub(crate) fn wait_deleted(
     session: &mut Session<'_>,
     key: &ObjectKey,
     uid: &str,

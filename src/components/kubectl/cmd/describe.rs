@@ -109,7 +109,7 @@ fn find_by_prefix(
 
 /// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot
 /// be read are omitted.
-pub fn description(
+pub(crate) fn description(
     session: &mut Session<'_>,
     object: &Object,
     with_events: bool,

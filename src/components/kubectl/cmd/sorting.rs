@@ -13,7 +13,7 @@ use podlab_model::jsonpath::{JsonPathError, Template};
 use crate::failure::Failure;
 
 /// The prefix of the error when no object has the field.
-pub const NO_FIELD: &str = "couldn't find any field";
+pub(crate) const NO_FIELD: &str = "couldn't find any field";
 /// Go uses insertion sort up to this length, which affects the order of objects that lack the
 /// field.
 const INSERTION_SORT_MAX: usize = 12;
@@ -22,7 +22,7 @@ const INSERTION_SORT_MAX: usize = 12;
 ///
 /// # Errors
 /// When the path is invalid, or no object has the field.
-pub fn by_path<T>(
+pub(crate) fn by_path<T>(
     items: &mut Vec<T>,
     path: &str,
     value_of: impl Fn(&T) -> Value,
@@ -151,7 +151,7 @@ pub(super) fn path_error(error: JsonPathError) -> Failure {
 }
 
 /// Normalizes `.a`, `a` and `{.a}` to `{.a}`.
-pub fn relaxed_json_path(path: &str) -> String {
+pub(crate) fn relaxed_json_path(path: &str) -> String {
     let inner = path.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(path);
     format!("{{.{}}}", inner.strip_prefix('.').filter(|rest| !rest.is_empty()).unwrap_or(inner))
 }

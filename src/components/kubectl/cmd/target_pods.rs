@@ -22,7 +22,7 @@ use crate::session::Session;
 const ATTACH_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 
 /// Parses `TYPE/NAME` for a built-in kind; a bare name is a Pod.
-pub fn parse_key(session: &Session<'_>, arg: &str) -> Result<ObjectKey, Failure> {
+pub(crate) fn parse_key(session: &Session<'_>, arg: &str) -> Result<ObjectKey, Failure> {
     let (type_, name) = type_and_name(arg)?;
     Query::default().key(session, resources::builtin_kind(type_)?, name)
 }
@@ -51,7 +51,7 @@ fn type_and_name(arg: &str) -> Result<(&str, &str), Failure> {
 ///
 /// # Errors
 /// When it selects none.
-pub fn for_object(
+pub(crate) fn for_object(
     session: &mut Session<'_>,
     object: &Object,
     action: &str,
@@ -168,7 +168,7 @@ fn selector_of(object: &Object, action: &str) -> Result<Selector, Failure> {
 /// Picks a Pod, preferring: bound to a node, running, ready, not being deleted, ready for long, few
 /// restarts, old (`ActivePods` reversed).
 #[must_use]
-pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
+pub(crate) fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
     pods.stable_sort_by_key(|pod| {
         let phase = match pod.phase() {
             "Running" => 0,

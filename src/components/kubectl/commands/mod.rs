@@ -11,7 +11,7 @@ use podlab_model::suggest::levenshtein;
 use super::cmd::record::RecordFlag;
 use super::cmd::{complete, plugin};
 use super::failure::Failure;
-use super::flags::{FlagSet, FlagSpec, Flags, Name};
+use super::flags::{self, FlagSet, FlagSpec, Name, Parsed};
 use super::output::DryRunFlag;
 use super::session::Session;
 use super::words;
@@ -25,7 +25,6 @@ mod other_table;
 pub(crate) mod real_flags;
 mod table;
 
-pub use crate::compat::commands::*;
 use global::GlobalFlags;
 
 /// A row of the command table.
@@ -40,7 +39,7 @@ pub(crate) struct CommandSpec {
     pub(crate) usage: &'static str,
     /// The flags of its struct; see [`Self::own_flags`].
     pub(crate) flags: fn() -> Vec<FlagSpec>,
-    pub(crate) run: fn(&mut Session<'_>, &Flags) -> Result<(), Failure>,
+    pub(crate) run: fn(&mut Session<'_>, &Parsed) -> Result<(), Failure>,
 }
 
 impl CommandSpec {
@@ -60,11 +59,11 @@ impl CommandSpec {
     }
 
     /// Its own flags come first, and so hide global ones of the same name.
-    fn parse_flags(&self, words: &[String]) -> Result<Flags, Failure> {
+    fn parse_flags(&self, words: &[String]) -> Result<Parsed, Failure> {
         let mut declared = self.own_flags();
         GlobalFlags::declare_all(&mut declared);
 
-        Flags::from_words(self.path, &declared, words).or_else(|_| {
+        flags::parse(self.path, &declared, words).or_else(|_| {
             let mut all = declared.clone();
             let real = real_flags::of(self.path);
 
@@ -74,7 +73,7 @@ impl CommandSpec {
             declared.extend(&record);
             all.extend(record);
             all.extend(real);
-            let flags = Flags::from_words(self.path, &all, words)?;
+            let flags = flags::parse(self.path, &all, words)?;
 
             let is_lacking = |name: &Name| declared.iter().all(|spec| spec.name != *name);
             let mut lacking = flags.given.iter().map(|flag| flag.name).filter(is_lacking);
@@ -201,12 +200,12 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 
     let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
-        Flags::from_words("", &GlobalFlags::specs(), &rest)?;
+        flags::parse("", &GlobalFlags::specs(), &rest)?;
         session.out(&help::overview());
         return Ok(());
     };
     if first == "help" {
-        Flags::from_words("help", &GlobalFlags::specs(), &rest)?;
+        flags::parse("help", &GlobalFlags::specs(), &rest)?;
         match path.get(1) {
             Some(topic) if topic != "help" && names().all(|name| name != topic) => {
                 let topic = path[1..].join("` `");
@@ -301,7 +300,7 @@ fn run_command(
 }
 
 /// Gives the session the credentials and the namespace of a line that is not run.
-pub(crate) fn apply_global_flags(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
+pub(crate) fn apply_global_flags(session: &mut Session<'_>, flags: &Parsed) -> Result<(), Failure> {
     global::apply(session, &GlobalFlags::from_parsed(flags))
 }
 
@@ -311,7 +310,7 @@ pub(crate) fn warn_ignored(session: &mut Session<'_>, flag: impl Display) {
 }
 
 /// The command and the flags of a valid line.
-pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Flags)> {
+pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Parsed)> {
     let words = words::split(line).ok()?;
     match &words[..] {
         // A request for completions stands for the line so far, whose last flag may lack its value.
@@ -322,7 +321,7 @@ pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Flags)> {
     }
 }
 
-fn parse_words(words: &[String]) -> Option<(&'static CommandSpec, Flags)> {
+fn parse_words(words: &[String]) -> Option<(&'static CommandSpec, Parsed)> {
     let (path, rest) = split_command_path(words);
     let (command, depth) = find(&path)?;
     let flags = command.parse_flags(&[&path[depth..], &rest].concat()).ok()?;
@@ -421,7 +420,7 @@ fn run_group(
     arguments: &[String],
     flags: &[String],
 ) -> Result<(), Failure> {
-    let flags = Flags::from_words(group, &GlobalFlags::specs(), flags)?;
+    let flags = flags::parse(group, &GlobalFlags::specs(), flags)?;
     let help = help::for_path(group);
     if GlobalFlags::from_parsed(&flags).help || group == "certificate" {
         session.out(&help);

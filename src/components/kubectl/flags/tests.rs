@@ -8,9 +8,9 @@ flags! {
     }
 }
 
-fn parse(line: &str) -> Result<Flags, String> {
+fn parse(line: &str) -> Result<Parsed, String> {
     let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-    Flags::from_words("get", &Sample::specs(), &words).map_err(|failure| failure.stderr_text())
+    super::parse("get", &Sample::specs(), &words).map_err(|failure| failure.stderr_text())
 }
 
 #[test]

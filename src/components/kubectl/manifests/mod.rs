@@ -25,8 +25,6 @@ use super::workspace::{Reading, join};
 use crate::cmd::url;
 use crate::json::text_at;
 
-pub use crate::compat::manifests::*;
-
 /// The name of standard input in error messages.
 pub(crate) const STDIN: &str = "STDIN";
 /// The extensions of the files that are read from a directory.

@@ -101,7 +101,7 @@ impl Console {
             Step::Document { id, .. } => {
                 replies.push_back(Reply::Document { id, body: Err(crate::cmd::raw::not_found()) })
             }
-            Step::Cancel { .. } | Step::Ssh { .. } | Step::System { .. } => {}
+            Step::Cancel { .. } | Step::System { .. } => {}
             Step::Edit { text } => {
                 let edited = self.editor.pop_front().map(|edit| edit(&text));
                 replies.push_back(Reply::Edited(edited));

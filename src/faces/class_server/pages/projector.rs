@@ -9,8 +9,7 @@ use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::Pace;
 use podlab_classroom::{papers, sitting, standing};
 use podlab_engine::{Seed, Sort};
-use podlab_scenario::format::ScenarioSpec;
-use podlab_scenario::spec::Predict;
+use podlab_scenario::format::Predict;
 use podlab_scenario::teaching::option_order;
 use podlab_scenario::{Language, board, failure};
 
@@ -293,7 +292,7 @@ impl<'c> Focus<'c> {
 
         // The cluster answers a prediction, so half of the class has to have seen that.
         let done = self.attempts(class).filter(|attempt| attempt.status.steps_done > step).count();
-        let is_seen = !ScenarioSpec::of(&self.lesson.scenario).is_prediction(step) || is_half(done);
+        let is_seen = !self.lesson.scenario.spec().is_prediction(step) || is_half(done);
         // At their own pace there may always be somebody who has the question still to come.
         let is_settled = self.lesson.is_exam()
             || class.rules.pace == Pace::Teacher
@@ -342,7 +341,7 @@ impl<'l> Spread<'l> {
             let option = &self.question.options[index];
             let is_good = is_settled && index == self.question.answer;
             let mark = if is_good { "✔ " } else { "" };
-            let label = format!("{mark}{}", with_code(option.get(language)));
+            let label = format!("{mark}{}", with_code(option.say.get(language)));
             bars.push(Bar { label, count: self.counts[index], is_good });
         }
 

@@ -24,7 +24,7 @@ const DEFAULT_SEEDS: u64 = 100;
 const BATCH_MAX: u64 = 25;
 
 #[derive(Debug, clap::Args)]
-pub struct FuzzArgs {
+pub(crate) struct FuzzArgs {
     /// The lesson or file to play [default: a different one for each seed].
     #[arg(value_name = "NAME|FILE")]
     scenario: Option<String>,

@@ -10,7 +10,7 @@ use podlab_app::lab::results::{self, CaseText, Summary};
 use podlab_app::lab::sections::{self, Entry, Section};
 use podlab_app::lab::variants::Rows;
 use podlab_app::lab::{assumptions, closing, overview, variants, verdict};
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::outgoing::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
@@ -20,7 +20,6 @@ use podlab_lab::variants::Variants;
 use podlab_lab::{
     Case, CaseKind, Item, Mishap, Programme, RunStatus, RunVerdict, Series, Warning, suggestions,
 };
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::schedule::Deed;
 use podlab_scenario::test::{Check, Report, check_lint};
 use podlab_scenario::{Finding, Language, Run, Scenario, lint, run};
@@ -187,7 +186,7 @@ fn compare(
     start: &Cluster,
     locale: &Locale,
 ) -> io::Result<Option<Variants>> {
-    if !args.suggest && ScenarioSpec::of(&played.scenario).variants.is_empty() {
+    if !args.suggest && played.scenario.spec().variants.is_empty() {
         return Ok(None);
     }
     if played.whole.is_none() {
@@ -456,9 +455,7 @@ fn write_next_steps(
     if runnable.is_of_manifests {
         steps.push(step("manifests-break", format!("break sigterm --from {place}")));
         steps.push(step("manifests-new", format!("new my-test --experiment --from {path}")));
-    } else if programme.items.is_empty()
-        && ScenarioSpec::of(&programme.scenario).variants.is_empty()
-    {
+    } else if programme.items.is_empty() && programme.scenario.spec().variants.is_empty() {
         page.say("", Meaning::Text, &locale.text("experiment-nothing"))?;
     }
     if !args.suggest && !runnable.is_of_manifests && suggestions::are_worthwhile(programme) {
@@ -493,7 +490,7 @@ pub(crate) fn test(scenario: &Arc<Scenario>, seed: u64, is_strict: bool) -> Repo
     match run::settled(scenario, seed) {
         Ok(start) => {
             let played = Programme::finished(run::delayed(scenario, &start, SimDuration::ZERO));
-            let variants = (!ScenarioSpec::of(scenario).variants.is_empty()).then(|| {
+            let variants = (!scenario.spec().variants.is_empty()).then(|| {
                 let mut variants = Variants::new(&played, &start, Vec::new());
                 variants.set_up();
                 variants

@@ -19,7 +19,7 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use podlab_app::lab::{report_file, words};
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;

@@ -5,7 +5,7 @@ use std::io;
 use serde_json::{Value, json};
 
 use podlab_app::lab::report::Sentence;
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_app::why::{Answer, Reader};
 use podlab_explain::diagnosis::{Diagnosis, Subject};

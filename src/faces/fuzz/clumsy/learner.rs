@@ -12,7 +12,6 @@ use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::{Glyphs, Symbols};
 use podlab_app::target::Seen;
 use podlab_engine::SimDuration;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::format::WAIT_FOR_STEP;
 use podlab_scenario::step_scripts::{SCRIPT_TIME_MAX, is_busy};
 use podlab_scenario::typed_solution::typed;
@@ -219,7 +218,7 @@ impl Learner {
     /// The commands of the last hint, in a step whose prompt suggests nothing.
     fn unsuggested_answer(&self) -> Vec<String> {
         let (context, lesson) = (self.context(), self.session().lesson());
-        let is_unaided = ScenarioSpec::of(lesson.scenario()).is_unaided(lesson.shown());
+        let is_unaided = lesson.scenario().spec().is_unaided(lesson.shown());
         let step = lesson.steps().get(lesson.shown()).filter(|_| is_unaided);
         let hint = step.and_then(|step| step.hints.last());
         hint.map_or_else(Vec::new, |it| {

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use podlab_app::guidance::written_commands::{self, Role, WrittenCommand};
 use podlab_engine::{SimDuration, Sort};
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::lint::story::{typo, warning};
 use podlab_scenario::markdown::{Document, Node, prose};
 use podlab_scenario::script::only_looks;
@@ -61,7 +60,7 @@ pub fn flaws(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<Flaw>, RunError>
     let mut flaws = typos(scenario);
     let commands = commands(scenario);
     // The tasks of an assessment have no order, and may have clusters of their own.
-    if commands.is_empty() || ScenarioSpec::of(scenario).assessment.is_some() {
+    if commands.is_empty() || scenario.spec().assessment.is_some() {
         return Ok(flaws);
     }
 
@@ -97,16 +96,14 @@ fn is_to_work(scenario: &Scenario, command: &WrittenCommand) -> bool {
         name.starts_with(char::is_alphabetic) && !name.ends_with(' ') && !name.contains('\n')
     });
     let has_gap = has_brackets || ["…", "...", "___"].iter().any(|gap| text.contains(gap));
-    !has_gap && !ScenarioSpec::of(scenario).is_meant_to_fail(command.step, text)
+    !has_gap && !scenario.spec().is_meant_to_fail(command.step, text)
 }
 
 /// The lesson at its start, after each entry of its first solution, and as each later step begins.
 fn moments(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<Run>, RunError> {
     let mut run = Run::open(Arc::clone(scenario), seed)?;
     let mut moments = vec![run.clone()];
-    for entry in
-        ScenarioSpec::of(scenario).solutions.iter().take(1).flat_map(|solution| &solution.run)
-    {
+    for entry in scenario.spec().solutions.iter().take(1).flat_map(|solution| &solution.run) {
         run.run_all([entry])?;
         moments.push(run.clone());
     }
@@ -179,7 +176,7 @@ impl Reader<'_> {
 
     /// Whether a learner may make the thing in a way that the first solution does not take.
     fn may_be_made(&self, lack: &Lack, command: &WrittenCommand) -> bool {
-        let spec = ScenarioSpec::of(self.scenario);
+        let spec = self.scenario.spec();
         let steps = &spec.steps[..=command.step];
         let solutions = || spec.solutions.iter().flat_map(|solution| &solution.run);
         let is_done = lack.is_named_in(&self.work)

@@ -6,9 +6,7 @@ use podlab_app::class::{ClassLink, Role};
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::lab::state::Lab;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_classroom::answers::{self, Effect, Hindrance};
@@ -187,7 +185,6 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
     link(ui).begin_following(id, &session);
     session.pace_mut().pause();
     let command_before = ui.latest_command();
-    let invocation_before = ui.last_invocation();
     match ui.active.as_mut().filter(|_| is_same_attempt) {
         Some(active) => active.replace(session),
         None => ui.attach(session, Opening::Viewed(None)),
@@ -196,8 +193,7 @@ fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
 
     // The onlooker sees commands as the one who types them does.
     let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Tasks);
-    let has_run_more =
-        ui.latest_command() != command_before || ui.last_invocation() != invocation_before;
+    let has_run_more = ui.latest_command() != command_before;
     if has_run_more && is_at_story && ui.preferences.keyboard == Keyboard::Script {
         ui.stack.open_prompt("");
     }

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use podlab_app::state::attempt_key::CourseKeys;
 use podlab_app::state::attempts::FindFile;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::course::Course;
 use podlab_scenario::{Language, Scenario};
 

@@ -13,7 +13,7 @@ use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::command_line;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;

@@ -7,7 +7,6 @@ use podlab_app::class::Role;
 use podlab_app::class::catch_up::way_in_class;
 use podlab_app::class::demonstrations::Kept;
 use podlab_app::class::teacher::Teacher;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_scenario::catalog;
 use podlab_session::Session;

@@ -3,8 +3,6 @@
 use podlab_app::action::View;
 use podlab_app::lab::draft;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;

@@ -1,6 +1,5 @@
 //! What a face gives the app so that it can offer the review: a clock, and the stored history.
 
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::state::review::Clock;
 use podlab_app::symbols::Meaning;
 use podlab_session::Progress;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use podlab_app::pane::home::contents::Contents;
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::scenario_folder::ScenarioFolder;
 

@@ -8,7 +8,6 @@ use podlab_app::keymap::{self, Topic};
 use podlab_app::lab::history_pane;
 use podlab_app::lab::list::search_in_line;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;

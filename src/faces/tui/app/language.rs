@@ -1,6 +1,5 @@
 //! The language in which the app shows lessons, which need not be one that podlab itself speaks.
 
-use podlab_app::locale::LocaleExt;
 use podlab_scenario::{Language, LanguageTag};
 
 use super::App;

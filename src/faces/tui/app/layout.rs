@@ -7,7 +7,7 @@ use podlab_app::dashboard;
 use podlab_app::guidance::summary;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::target::Body;

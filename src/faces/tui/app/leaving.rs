@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_app::lab::draft;
 use podlab_app::lab::saving::Saved;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_engine::SimTime;

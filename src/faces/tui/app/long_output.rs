@@ -1,7 +1,6 @@
 //! Lets the shell grow for a long output, and gives the room back.
 
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::long_output::Sight;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;

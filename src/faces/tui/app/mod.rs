@@ -89,9 +89,8 @@ use podlab_app::class::ClassLink;
 use podlab_app::guidance::shortcut;
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::keymap;
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::loading::Loading;
@@ -539,7 +538,7 @@ impl App {
     #[must_use]
     pub fn is_command_running(&self) -> bool {
         let is_busy = self.ui.active.as_ref().is_some_and(crate::plain::is_busy);
-        (is_busy || self.ui.is_command_running()) && self.ui.computer.question().is_none()
+        is_busy && self.ui.computer.question().is_none()
     }
 
     // Lessons and language.

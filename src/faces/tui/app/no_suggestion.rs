@@ -4,7 +4,6 @@
 use podlab_app::guidance::suggestion;
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
 
 use super::ui::Ui;

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use podlab_app::action::Action;
 use podlab_app::guidance::ending;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::Scenario;
 
 use super::App;

@@ -3,7 +3,7 @@
 use podlab_app::action::Action;
 use podlab_app::guidance::{node_shell, statements};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::reading::{Item, Look, PageCommand, Place};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;

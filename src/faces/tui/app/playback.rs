@@ -3,7 +3,6 @@
 use podlab_app::action::TimeCommand;
 use podlab_app::dashboard::narration::Follower;
 use podlab_app::lab::playback::{self, Audience};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
 use podlab_app::tab::Tab;
 use podlab_scenario::narration;

@@ -3,8 +3,6 @@
 use podlab_app::action::Action;
 use podlab_app::guidance::assessment;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::glossary::{Entry, Glossary};
 
 use super::ui::Ui;

@@ -2,7 +2,6 @@
 
 use podlab_app::action::Resize;
 use podlab_app::key::{KeyCode, KeyEvent};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Preferences;
 use podlab_app::tab::Tab;
 

@@ -5,9 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use podlab_app::lab::draft::{self, Mistake};
-use podlab_app::locale::LocaleExt;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::origin::Origin;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;

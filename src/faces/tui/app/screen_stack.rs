@@ -153,12 +153,6 @@ impl ScreenStack {
         self.push(screen);
     }
 
-    /// A tab that only the dashboard has. `View` is released and cannot name it, so the tab takes
-    /// the place of the events, which fill the screen and close in the same way.
-    pub(super) fn show_tab(&mut self, screen: impl Screen + 'static) {
-        self.show_as(View::Events, Box::new(screen));
-    }
-
     fn close_all_but_account(&mut self) {
         let account = self.screens.iter().rposition(|it| it.name() == ScreenName::Account);
         let account = account.map(|depth| self.take(depth));
@@ -182,6 +176,11 @@ fn screen_of(view: View, active: &ActiveSession) -> Box<dyn Screen> {
         View::Topology => Box::new(screen::topology::Topology::default()),
         View::Table(kind) => Box::new(screen::table::Table::new(kind)),
         View::Events => Box::new(screen::events::Events::default()),
+        View::Timeline => Box::new(screen::dashboard::TimelineScreen::default()),
+        View::Prevent => Box::new(screen::dashboard::PreventScreen::default()),
+        View::Results => Box::new(screen::dashboard::ResultsScreen::default()),
+        View::Source => Box::new(screen::dashboard::SourceScreen::default()),
+        View::More => Box::new(screen::dashboard::ViewsScreen::default()),
         View::Trace => Box::new(screen::trace::TraceScreen::default()),
         View::Scheduler => Box::new(screen::scheduler::SchedulerScreen::default()),
         View::Etcd => Box::new(screen::etcd::EtcdScreen::default()),

@@ -4,7 +4,7 @@ use podlab_app::action::TimeCommand;
 use podlab_app::guidance::question;
 use podlab_app::guidance::shortcut::{self, Travel};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
@@ -22,11 +22,6 @@ pub(super) fn interrupt(ui: &mut Ui) {
     let terminal = ui.active.as_ref().and_then(ActiveSession::terminal);
     if terminal.is_some_and(|it| it.running().is_some() && !it.is_full_screen()) {
         shell::type_keys(ui, vec![shell::CTRL_C]);
-    } else if let Some(active) = &mut ui.active
-        && let Some(number) = active.console.running(&active.session)
-    {
-        active.console.clear_queue();
-        active.session.interrupt(number);
     } else {
         ui.execute(default_action::confirm_quit(ui));
     }
@@ -94,9 +89,6 @@ pub(super) fn change_time(ui: &mut Ui, command: &TimeCommand) {
     }
 
     match command {
-        TimeCommand::Rewind => {
-            active.console.discard_undone(&active.session, &ui.locale.text("prompt-undone"))
-        }
         TimeCommand::Fork if ui.stack.front().name() != ScreenName::Compare => {
             ui.stack.push(Box::new(Compare::default()))
         }

@@ -2,9 +2,8 @@
 
 use podlab_app::action::{Action, Half};
 use podlab_app::guidance::{node_shell, shortcut, story_commands, suggestion};
-use podlab_app::locale::LocaleExt;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::command_line;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;

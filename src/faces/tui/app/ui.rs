@@ -8,13 +8,13 @@ use podlab_app::context::Context;
 use podlab_app::guidance::assessment;
 use podlab_app::host_services::{HostServices, NoHostServices};
 use podlab_app::keymap;
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::attempt_key::lesson_of;
 use podlab_app::state::attempts::{Attempts, Continuation, Opening};
 use podlab_app::state::command_line;
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::loading::Loading;
 use podlab_app::state::origin::Origin;
 use podlab_app::state::preferences::{Keyboard, Preferences};
@@ -143,20 +143,9 @@ impl Ui {
         self.active.as_ref().is_some_and(ActiveSession::is_running)
     }
 
-    pub(super) fn last_invocation(&self) -> Option<u64> {
-        self.active.as_ref()?.console.last_invocation()
-    }
-
     /// When the last command began, in any terminal.
     pub(super) fn latest_command(&self) -> Option<SimTime> {
         self.active.as_ref()?.commands().map(|command| command.started_at).max()
-    }
-
-    pub(super) fn is_command_running(&self) -> bool {
-        let Some(ActiveSession { console, session, .. }) = &self.active else { return false };
-        console.running(session).is_some()
-            && console.at_terminal(session).is_none()
-            && self.stack.edited_text().is_none()
     }
 
     pub(super) fn has_unsaved_work(&self) -> bool {
@@ -357,9 +346,6 @@ impl Ui {
             UiCommand::Summary(choice) => self.in_session(|active| choice.take(active)),
             UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
             UiCommand::Lesson(action) => session_command::perform(self, action),
-            UiCommand::TypeAtTerminal(number, bytes) => {
-                self.in_session(|active| active.session.type_at_terminal(number, bytes))
-            }
         }
     }
 
@@ -382,7 +368,9 @@ impl Ui {
         shell::settle(self);
         let is_demonstration = demonstration::is_open(self);
         let Some(active) = &mut self.active else { return };
-        active.console.run_queued(&mut active.session);
+        if !self.attempts.is_viewing {
+            active.stored_commands.end_waiting(&mut active.session);
+        }
         let host = active.view().host;
         active.refresh();
         let has_moved = active.view().host != host;
@@ -411,7 +399,6 @@ impl Ui {
             self.save_progress();
         }
         self.save_attempt(0);
-        editing::cancel_if_awaited(self);
     }
 
     pub(crate) fn show(&mut self, view: View) {

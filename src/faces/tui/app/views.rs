@@ -5,15 +5,11 @@ use ratatui::layout::Rect;
 use podlab_app::action::View;
 use podlab_app::guidance::tabs;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::tab::Tab;
 
 use super::screen_stack::LESSON_DEPTH;
 use super::task_hosts;
 use super::ui::Ui;
-use crate::screen::dashboard::{
-    PreventScreen, ResultsScreen, SourceScreen, TimelineScreen, ViewsScreen,
-};
 use crate::screen::topology::Topology;
 use crate::screen::{Cover, panes};
 use crate::widget::top_bar::{Current, Header};
@@ -69,12 +65,12 @@ pub(super) fn show(ui: &mut Ui, tab: Tab) {
         Tab::Messages => ui.show(View::Trace),
         Tab::Timeline | Tab::Results | Tab::Prevent | Tab::Source | Tab::More
             if !super::dashboard::is_shown(ui) => {}
-        Tab::Timeline => ui.stack.show_tab(TimelineScreen::default()),
-        Tab::Prevent => ui.stack.show_tab(PreventScreen::default()),
-        Tab::Results => ui.stack.show_tab(ResultsScreen::default()),
-        Tab::Source => ui.stack.show_tab(SourceScreen::default()),
+        Tab::Timeline => ui.show(View::Timeline),
+        Tab::Prevent => ui.show(View::Prevent),
+        Tab::Results => ui.show(View::Results),
+        Tab::Source => ui.show(View::Source),
         Tab::Events => ui.show(View::Events),
-        Tab::More => ui.stack.show_tab(ViewsScreen::default()),
+        Tab::More => ui.show(View::More),
     }
 }
 

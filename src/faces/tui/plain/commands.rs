@@ -5,11 +5,10 @@ use podlab_app::class::ClassLink;
 use podlab_app::guidance::{question, shortcut, summary};
 use podlab_app::lab::list::search_in_line;
 use podlab_app::pane::fault_options;
-use podlab_app::plain::block::{Block, BlockExt, from_markdown};
+use podlab_app::plain::block::{Block, from_markdown};
 use podlab_app::plain::pages::{self, Numbered};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
-use podlab_app::why::{Reader, ReaderExt, Situation};
+use podlab_app::why::{Reader, Situation};
 use podlab_app::wording::fault_effect;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_scenario::pages::document::Marker;
@@ -49,8 +48,6 @@ impl PlainMode {
         let meant = meaning_of_keys(line.trim());
         let line = meant.as_deref().unwrap_or(line.trim());
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
-        let terminal =
-            app.ui.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
 
         let is_continued = app.ui.active.as_ref().is_some_and(shell::takes_line);
         // With an operator, podlab's words are programs like any other.
@@ -65,17 +62,8 @@ impl PlainMode {
 
         let mut blocks = Vec::new();
         match (word, rest.trim()) {
-            // While a shell has the terminal, every line is its input; `stop` is ctrl-c.
-            _ if let Some(invocation) = terminal => {
-                let keys =
-                    if line == "stop" { "\x03".to_owned() } else { format!("{}\r", typed.trim()) };
-                app.ui.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
-            }
             ("stop", "") if let Some(active) = &mut app.ui.active => {
                 self.shell.interrupt(active);
-                if active.console.running(&active.session).is_some() {
-                    app.ui.execute(UiCommand::Interrupt);
-                }
             }
             _ if let Some(travel) = shortcut::Travel::of_line(line)
                 && app
@@ -225,10 +213,9 @@ fn help(app: &App) -> Vec<Block> {
     ids.flat_map(|id| from_markdown(&app.ui.locale.text(id))).collect()
 }
 
-/// Stories and messages recommend keys such as `? x`, which was `esc x` up to 0.5. Typed as a
-/// line, they do the same here.
+/// Stories and messages recommend keys such as `? x`. Typed as a line, they do the same here.
 fn meaning_of_keys(line: &str) -> Option<String> {
-    Some(match line.strip_prefix("? ").or_else(|| line.strip_prefix("esc "))?.trim() {
+    Some(match line.strip_prefix("? ")?.trim() {
         "x" => "fault".to_owned(),
         "w" => "why".to_owned(),
         "h" => "hint".to_owned(),

@@ -10,7 +10,6 @@ use podlab_app::lab::plain::PrintedHistory;
 use podlab_app::plain::block::Block;
 use podlab_app::plain::dashboard as sentences;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_model::ObjectKey;
 
 use crate::app::{App, dashboard, lab};

@@ -7,7 +7,7 @@ use podlab_engine::SimDuration;
 
 use crate::app::App;
 use crate::screen::editor::Editor;
-use crate::screen::ui_command::{EditTarget, UiCommand};
+use crate::screen::ui_command::UiCommand;
 
 /// Enough for an editor to exit, so that it is not taken for a new one.
 const EXIT_TIME: SimDuration = SimDuration::from_millis(50);
@@ -38,7 +38,7 @@ impl GuestEditor {
         } else if let Some((editor, file)) = Self::running(active) {
             let bytes = active.session.cluster().workstation().read_file(&file).unwrap_or_default();
             let text = String::from_utf8_lossy(&bytes);
-            let screen = Editor::new(EditTarget::File(file), &text, app.ui.theme);
+            let screen = Editor::new(file, &text, app.ui.theme);
             app.ui.execute(UiCommand::Open(Box::new(screen)));
             *current = Some(editor);
         }

@@ -1,7 +1,7 @@
 //! The commands of an exam in the plain mode. One with hosts or questions shows a task at a time.
 
 use podlab_app::guidance::assessment::{self, Way};
-use podlab_app::plain::block::{Block, BlockExt, from_markdown};
+use podlab_app::plain::block::{Block, from_markdown};
 use podlab_app::plain::tasks::{is_paged, list};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
@@ -121,7 +121,7 @@ fn task(context: &ScreenContext<'_>, lesson: &Lesson, index: usize) -> Vec<Block
         let chosen = lesson.steps()[index].answer.map(|answer| answer.option);
 
         for (number, option) in question.options.iter().enumerate() {
-            let mut label = context.read(option).replace('`', "");
+            let mut label = context.read(&option.say).replace('`', "");
             if chosen == Some(number) {
                 label += &format!(" ({})", context.text("plain-mark-chosen"));
             }

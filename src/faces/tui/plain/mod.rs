@@ -20,14 +20,12 @@ use crate::screen_context::ScreenContext;
 use crate::screen::terminal_io;
 use crate::widget::terminal_buffer::TerminalBuffer;
 use podlab_app::class::blackboard;
-use podlab_app::compat::console::ConsoleOutput;
-use podlab_app::compat::text_view;
-use podlab_app::compat::text_view::Device;
 use podlab_app::guidance::{shortcut, unmet};
 use podlab_app::plain::block::Block;
 use podlab_app::plain::story::{self, Part};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::active_session::ActiveSession;
+use podlab_app::state::stored_commands::StoredCommand;
 use podlab_app::wording::exceeded_limit;
 use podlab_engine::{SortedMap, SortedSet};
 use podlab_scenario::{Lesson, Unmet};
@@ -37,8 +35,6 @@ pub(crate) use words::answer_words;
 /// Remembers what has been printed.
 #[derive(Default)]
 pub struct PlainMode {
-    /// Only the released [`Self::on_page`] sets it.
-    pub(crate) device: Option<Device>,
     /// `None` before the first output.
     place: Option<Place>,
     printed_parts: SortedSet<Part>,
@@ -59,10 +55,10 @@ pub struct PlainMode {
     printed_question: Option<u64>,
 }
 
-/// How far the commands of an attempt from before the workstation have been printed.
+/// How far the commands of a version 1 attempt have been printed.
 #[derive(Clone, Copy)]
 struct PrintedOutput {
-    /// The number of the last entry that has begun.
+    /// The index of the last command that has begun.
     entry: usize,
     bytes: usize,
 }
@@ -75,10 +71,6 @@ enum Place {
 }
 
 impl PlainMode {
-    pub(crate) fn with_device(device: Option<Device>) -> Self {
-        Self { device, ..Self::default() }
-    }
-
     /// What has happened since the last call.
     pub fn poll(&mut self, app: &mut App) -> Vec<Block> {
         keyboard::give_to_script(&mut app.ui);
@@ -93,7 +85,7 @@ impl PlainMode {
         };
         let is_new = self.place != Some(place);
         if is_new {
-            *self = Self { place: Some(place), ..Self::with_device(self.device) };
+            *self = Self { place: Some(place), ..Self::default() };
         }
 
         // Other persistent messages point to the story, which is printed here anyway.
@@ -109,10 +101,7 @@ impl PlainMode {
         let context = app.ui.context(ScreenName::Lesson);
         let Some(active) = &app.ui.active else {
             if is_new && app.ui.class.is_none() {
-                blocks.extend(match self.device {
-                    None => story::home(&context),
-                    Some(device) => text_view::home(&context, device),
-                });
+                blocks.extend(story::home(&context));
             }
             return blocks;
         };
@@ -120,12 +109,8 @@ impl PlainMode {
         let lesson = active.session.lesson();
         let parts = story::parts(&context, lesson);
         let new_parts = parts.iter().filter(|part| !self.printed_parts.contains(part));
-        let story: Vec<Block> = new_parts
-            .flat_map(|part| match self.device {
-                None => story::blocks(*part, lesson, &context),
-                Some(device) => text_view::blocks(*part, lesson, &context, device),
-            })
-            .collect();
+        let story: Vec<Block> =
+            new_parts.flat_map(|part| story::blocks(*part, lesson, &context)).collect();
         // Replaced and not extended: what a rewind has removed is printed again when it returns.
         self.printed_parts = parts.into_iter().collect();
 
@@ -206,21 +191,12 @@ impl PlainMode {
     fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {
         let mut blocks = Vec::new();
         let first = self.printed_output.map_or(0, |printed| printed.entry);
-        for (number, entry) in active.console.numbered().skip_while(|(number, _)| *number < first) {
-            let (command, output) = match &entry.output {
-                ConsoleOutput::Text(text) => ("", text.as_str()),
-                ConsoleOutput::Undone(_) => continue,
-                ConsoleOutput::Invocation(invocation) => {
-                    let program = if podlab_session::is_ssh(&entry.line) { "" } else { "kubectl " };
-                    let running = active.session.cluster().invocation(*invocation);
-                    (program, running.map_or("", |running| running.output()))
-                }
-            };
-
+        let commands = active.stored_commands.started(&active.session);
+        for (number, StoredCommand { line, output, .. }) in commands.enumerate().skip(first) {
             let printed = match self.printed_output {
                 Some(printed) if printed.entry == number => printed.bytes,
                 _ => {
-                    blocks.push(Block::Echo(format!("{command}{}", entry.line)));
+                    blocks.push(Block::Echo(line.to_owned()));
                     0
                 }
             };

@@ -1,8 +1,8 @@
 //! Transcripts of the plain mode.
 
 use podlab_app::locale::Locale;
+use podlab_app::plain::block;
 use podlab_app::plain::block::Block;
-use podlab_app::plain::block::{self, BlockExt};
 use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::Language;
 use podlab_test_macros::slow;

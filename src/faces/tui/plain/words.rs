@@ -11,7 +11,7 @@ use podlab_app::plain::story;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::terminals::Terminals;
-use podlab_app::why::{Answer, Intended, Reader, ReaderExt, Situation};
+use podlab_app::why::{Answer, Intended, Reader, Situation};
 use podlab_app::wording::reference;
 use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Subject;

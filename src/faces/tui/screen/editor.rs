@@ -12,26 +12,26 @@ use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 
 use super::Screen;
-use super::ui_command::{EditResult, EditTarget, UiCommand};
+use super::ui_command::{EditResult, UiCommand};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
 use crate::widget::{pane, text};
 
 pub struct Editor {
-    target: EditTarget,
+    file: String,
     text: String,
     theme: Theme,
 }
 
 impl Editor {
     #[must_use]
-    pub fn new(target: EditTarget, text: &str, theme: Theme) -> Self {
-        Self { target, text: text.to_owned(), theme }
+    pub fn new(file: String, text: &str, theme: Theme) -> Self {
+        Self { file, text: text.to_owned(), theme }
     }
 
     fn end(&self, text: Option<String>) -> EditResult {
-        EditResult { target: self.target.clone(), text }
+        EditResult { file: self.file.clone(), text }
     }
 }
 
@@ -40,11 +40,8 @@ impl Screen for Editor {
         ScreenName::Editor
     }
 
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        match &self.target {
-            EditTarget::Invocation(_) => context.text("editor-title"),
-            EditTarget::File(name) => name.clone(),
-        }
+    fn title(&self, _context: &ScreenContext<'_>) -> String {
+        self.file.clone()
     }
 
     fn unsaved_edit(&self) -> Option<EditResult> {

@@ -9,7 +9,7 @@ use podlab_app::guidance::assessment::{self, Way};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_scenario::Lesson;
-use podlab_scenario::spec::Predict;
+use podlab_scenario::format::Predict;
 
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
@@ -147,7 +147,7 @@ impl<'a> Sheet<'a> {
             let indent = text::width(&head);
 
             let room = self.columns.saturating_sub(indent).max(1);
-            for mut line in markdown::lines(self.context.read(option), room, theme) {
+            for mut line in markdown::lines(self.context.read(&option.say), room, theme) {
                 let start = std::mem::replace(&mut head, " ".repeat(indent));
                 line.spans.insert(0, Span::styled(start, self.context.style(meaning)));
 

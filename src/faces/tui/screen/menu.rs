@@ -102,10 +102,6 @@ impl Menu {
             false => [by_label, ranked, by_heading].concat(),
         }
     }
-
-    pub(crate) fn cursor(&self) -> usize {
-        self.cursor
-    }
 }
 
 impl Screen for Menu {

@@ -8,7 +8,6 @@ use podlab_app::dashboard;
 use podlab_app::guidance::assessment;
 use podlab_app::lab::state::Shown;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::assessment::AssessmentKind;
 

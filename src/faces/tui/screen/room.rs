@@ -4,7 +4,6 @@ use ratatui::layout::{Rect, Size};
 
 use podlab_app::guidance::{story, summary};
 use podlab_app::picture::scene;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::{CellSize, Preferences};
 use podlab_app::state::room::Occasion;
 use podlab_scenario::Lesson;

@@ -10,7 +10,6 @@ use podlab_app::guidance::summary::{self, Debrief};
 use podlab_app::guidance::{ending, obstacle, question, story, unmet};
 use podlab_app::lab::board::requirements;
 use podlab_app::symbols::Meaning;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::markdown::Node;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss, board};
@@ -130,7 +129,7 @@ impl Story<'_> {
 
     pub(super) fn need(&self) -> Need {
         let (context, lesson) = (self.context, self.lesson);
-        let step = ScenarioSpec::of(lesson.scenario()).steps.get(lesson.shown());
+        let step = lesson.scenario().spec().steps.get(lesson.shown());
         let step = step.map(|step| StepText::of(context, step));
 
         let mut text = step.as_ref().map_or_else(|| self.debrief(), |it| self.nodes(&it.opening()));
@@ -159,7 +158,7 @@ impl Story<'_> {
 
     fn add(&self, part: Part, story: &mut Draft) {
         let (context, lesson) = (self.context, self.lesson);
-        let spec = ScenarioSpec::of(lesson.scenario());
+        let spec = lesson.scenario().spec();
         let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
         match part {
@@ -288,7 +287,7 @@ impl Story<'_> {
         for (place, option) in asked.order.iter().map(|it| &predict.options[*it]).enumerate() {
             let (mark, meaning) = marks(place);
             let head = format!("{mark} ");
-            let mut lines = self.item(&head, context.read(option), meaning);
+            let mut lines = self.item(&head, context.read(&option.say), meaning);
             if let Some(first) = lines.first_mut().filter(|_| meaning == Meaning::Text) {
                 let words = first.to_string().split_off(head.len());
                 *first = context.spans(vec![(head, Meaning::Key), (words, meaning)]);
@@ -352,7 +351,7 @@ impl Story<'_> {
 
     fn debrief(&self) -> Passage {
         let context = self.context;
-        let whole = context.read(&ScenarioSpec::of(self.lesson.scenario()).debrief);
+        let whole = context.read(&self.lesson.scenario().spec().debrief);
         let mut text = if !summary::is_shown(context) {
             self.markdown(whole)
         } else if summary::is_reading_more(context) {

@@ -8,7 +8,6 @@ use ratatui::style::{Modifier, Style};
 
 use podlab_app::action::Action;
 use podlab_app::guidance::{ending, obstacle, question, story_commands, summary};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::{self, Terminals};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;

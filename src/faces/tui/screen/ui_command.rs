@@ -60,8 +60,6 @@ pub enum UiCommand {
     /// Run kubectl with these arguments in a terminal that is free.
     Kubectl(String),
     Shell(ShellCommand),
-    /// Send bytes to the terminal of a running kubectl invocation.
-    TypeAtTerminal(u64, Vec<u8>),
     /// Inject a fault, or repair one.
     InjectFault(Fault),
     Lab(LabCommand),
@@ -110,18 +108,9 @@ pub enum ShellCommand {
 }
 
 pub struct EditResult {
-    pub target: EditTarget,
+    pub file: String,
     /// `None` when the edit was cancelled.
     pub text: Option<String>,
-}
-
-/// What a text was edited for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum EditTarget {
-    /// For this kubectl invocation, which waits.
-    Invocation(u64),
-    /// For this file of the learner.
-    File(String),
 }
 
 impl UiCommand {

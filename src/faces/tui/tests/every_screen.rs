@@ -18,7 +18,7 @@ use crate::screen::class::roster::Roster;
 use crate::screen::consent::{Consent, Question};
 use crate::screen::editor::Editor;
 use crate::screen::menu::Menu;
-use crate::screen::ui_command::{EditTarget, UiCommand};
+use crate::screen::ui_command::UiCommand;
 
 static HALL: LazyLock<Session> = LazyLock::new(|| {
     let lesson = catalog::find("pdu-gone").unwrap().unwrap();
@@ -70,7 +70,7 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Inspector => ("enter", 0),
         S::Message => return (under(lesson, MessageLine::new("Ada".into())), 0),
         S::Editor => {
-            return (under(lesson, Editor::new(EditTarget::File("a".into()), "", plain())), 0);
+            return (under(lesson, Editor::new("a".into(), "", plain())), 0);
         }
         S::SearchMenu => {
             let items = vec![("Green".to_owned(), UiCommand::Handled)];

@@ -91,7 +91,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
     if let Some(question) = question.filter(|_| is_new_step) {
         learner.tell_story(&Action::Select(0));
         let story = squeezed(&learner.panes().story);
-        let options = question.options.iter().map(|option| option.get(learner.app.language()));
+        let options = question.options.iter().map(|option| option.say.get(learner.app.language()));
         let hidden = options.filter(|option| !story.contains(&squeezed(option)));
         flaws.extend(hidden.map(|option| format!("an option is out of sight: {option}")));
     }
@@ -144,7 +144,8 @@ impl FirstSights {
 
         let story = squeezed(&panes.story);
         let question = lesson.shown_question().into_iter();
-        let mut texts = question.flat_map(|it| it.options.iter().chain([&it.ask]));
+        let mut texts =
+            question.flat_map(|it| it.options.iter().map(|option| &option.say).chain([&it.ask]));
         if !texts.all(|text| story.contains(&squeezed(text.get(Language::English)))) {
             self.flaws.push(format!("{step}: the question is not whole\n{}", panes.screen));
         }

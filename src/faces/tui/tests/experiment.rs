@@ -1,6 +1,5 @@
 //! An experiment with a learner's keys: find it, watch it, change it, and save it.
 
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_lab::{Account, HarmKind, Programme};

@@ -6,7 +6,7 @@ use ratatui::layout::Rect;
 
 use podlab_app::locale::Locale;
 use podlab_app::text;
-use podlab_scenario::spec::{Hint, ScenarioSpec};
+use podlab_scenario::format::{Hint, ScenarioSpec};
 use podlab_scenario::text::Text;
 use podlab_scenario::{Language, catalog};
 use podlab_test_macros::slow;
@@ -31,9 +31,9 @@ fn texts(spec: &ScenarioSpec) -> Vec<&Text> {
     for step in &spec.steps {
         texts.push(&step.say);
         texts.extend(step.goal.iter().map(|goal| &goal.title));
-        texts.extend(
-            step.predict.iter().flat_map(|it| it.options.iter().chain([&it.ask, &it.because])),
-        );
+        texts.extend(step.predict.iter().flat_map(|it| {
+            it.options.iter().map(|option| &option.say).chain([&it.ask, &it.because])
+        }));
         texts.extend(step.hints.iter().flat_map(|hint| match hint {
             Hint::Plain(say) => vec![say],
             Hint::When { say, otherwise, .. } => vec![say, otherwise],

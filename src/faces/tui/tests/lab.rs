@@ -1,7 +1,6 @@
 //! The failure list, the status and the history, as a learner uses them in a lesson.
 
 use podlab_app::lab::state::Shown;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
 use podlab_test_macros::slow;
 

@@ -1,6 +1,5 @@
 //! The lab's loop with a learner's keys: break it, protect it, and run it again.
 
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
 use podlab_lab::{Programme, RunRow};
 use podlab_scenario::Run;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use podlab_app::locale::Locale;
 use podlab_app::state::course::{self, Mark};
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_engine::{Seed, SimDuration};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Language, Lesson, catalog};

@@ -1,7 +1,6 @@
 //! The notes below commands with a slip in them.
 
 use insta::assert_snapshot;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::why::listing;
 use podlab_engine::SimDuration;

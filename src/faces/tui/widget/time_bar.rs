@@ -6,7 +6,6 @@ use ratatui::style::Style;
 
 use podlab_app::action::Action;
 use podlab_app::locale::minutes_and_seconds;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_engine::{SimDuration, SimTime};

@@ -3,7 +3,7 @@
 use super::word::{Until, is_name};
 use super::{ParseResult, Parser};
 use crate::ast::{Colon, Extent, Name, Operation, Parameter, Part, Quotes, Word};
-use crate::transform::{self, Transform};
+use crate::transform;
 
 impl Parser<'_> {
     /// Parses what follows a `$`; `None` if the `$` is literal.
@@ -89,7 +89,7 @@ impl Parser<'_> {
         {
             let name = Name::Elements(prefix.clone(), sign == "*}");
             self.at += 1;
-            return Ok(Some(Parameter { name, operation: Transform::Names.operation() }));
+            return Ok(Some(Parameter { name, operation: Operation::Names }));
         }
         if is_indirect && !self.rest().starts_with('}') {
             let name = Name::Indirect(Box::new(name));
@@ -201,7 +201,7 @@ impl Parser<'_> {
                 match case {
                     '^' if pattern.parts.is_empty() => Operation::Upper(!is_all),
                     ',' if pattern.parts.is_empty() => Operation::Lower(!is_all),
-                    sign => Transform::Case { sign, is_all, pattern: &pattern }.operation(),
+                    sign => Operation::ChangeCase { sign, is_all, pattern },
                 }
             }
             Some('@') if self.is_bash() => {
@@ -211,7 +211,7 @@ impl Parser<'_> {
                     Some(b'u') => Operation::Upper(true),
                     Some(b'L') => Operation::Lower(false),
                     Some(&letter) if transform::LETTERS.contains(&char::from(letter)) => {
-                        Transform::Letter(char::from(letter)).operation()
+                        Operation::Transform(char::from(letter))
                     }
                     _ => return Ok(None),
                 };

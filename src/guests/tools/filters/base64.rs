@@ -11,7 +11,7 @@ use super::{Demand, Effect, Filter, Profile, print_line};
 const DEFAULT_WIDTH: usize = 76;
 
 #[derive(Clone, Debug)]
-pub struct Base64 {
+pub(crate) struct Base64 {
     decodes: bool,
     /// 0 disables wrapping.
     width: usize,
@@ -24,7 +24,7 @@ pub struct Base64 {
 
 impl Base64 {
     #[must_use]
-    pub fn new(decodes: bool, width: Option<usize>) -> Self {
+    pub(crate) fn new(decodes: bool, width: Option<usize>) -> Self {
         Self {
             decodes,
             width: width.unwrap_or(DEFAULT_WIDTH),

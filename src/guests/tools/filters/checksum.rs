@@ -166,7 +166,7 @@ impl Check {
 
 /// Prints the digest and the name of each input.
 #[derive(Clone, Debug)]
-pub struct Checksum {
+pub(crate) struct Checksum {
     tool: String,
     /// The name of the file that is being read, and its digest so far.
     current: Option<(String, Digest)>,
@@ -174,7 +174,7 @@ pub struct Checksum {
 
 impl Checksum {
     #[must_use]
-    pub fn new(tool: &str) -> Self {
+    pub(crate) fn new(tool: &str) -> Self {
         Self { tool: tool.to_owned(), current: None }
     }
 }

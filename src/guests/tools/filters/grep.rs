@@ -110,7 +110,7 @@ enum BinaryFiles {
 }
 
 #[derive(Clone, Debug)]
-pub struct Grep {
+pub(crate) struct Grep {
     matcher: Matcher,
     is_inverted: bool,
     mode: OutputMode,
@@ -152,10 +152,6 @@ pub struct Grep {
 
 impl Grep {
     /// Without `-e`, the pattern is removed from the front of `files`.
-    pub fn new(arguments: &Arguments, files: &mut Vec<String>) -> Result<Self, String> {
-        Self::of_flavour(arguments, files, Flavour::Gnu)
-    }
-
     fn of_flavour(
         arguments: &Arguments,
         files: &mut Vec<String>,

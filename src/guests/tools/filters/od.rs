@@ -22,7 +22,7 @@ enum Format {
 }
 
 #[derive(Clone, Debug)]
-pub struct Od {
+pub(crate) struct Od {
     format: Format,
     shows_offsets: bool,
     bytes: Vec<u8>,
@@ -31,7 +31,11 @@ pub struct Od {
 impl Od {
     /// # Errors
     /// Formats that are not modelled.
-    pub fn new(letters: &str, format: Option<&str>, base: Option<&str>) -> Result<Self, String> {
+    pub(crate) fn new(
+        letters: &str,
+        format: Option<&str>,
+        base: Option<&str>,
+    ) -> Result<Self, String> {
         let format = match format {
             Some("x1") => Format::Hexadecimal,
             Some("c") => Format::Characters,
@@ -44,7 +48,7 @@ impl Od {
 
     /// # Errors
     /// Options that are not modelled.
-    pub fn hexdump(letters: &str) -> Result<Self, String> {
+    pub(crate) fn hexdump(letters: &str) -> Result<Self, String> {
         let format = match letters {
             "" => Format::HexadecimalWords,
             "C" => Format::Canonical,
@@ -55,7 +59,7 @@ impl Od {
 
     /// Repeated rows collapse into one asterisk.
     #[must_use]
-    pub fn render(&self) -> String {
+    pub(crate) fn render(&self) -> String {
         let mut text = String::new();
         let mut last: Option<&[u8]> = None;
         let mut is_starred = false;

@@ -12,7 +12,7 @@ use crate::files::link_at;
 
 /// The files and directories that `grep` searches.
 #[derive(Clone, Debug, Default)]
-pub struct FileSelection {
+pub(crate) struct FileSelection {
     /// `--include`
     include: Vec<String>,
     /// `--exclude`
@@ -52,7 +52,7 @@ impl FileSelection {
     }
 
     #[must_use]
-    pub fn includes(&self, file: &str, is_directory: bool) -> bool {
+    pub(crate) fn includes(&self, file: &str, is_directory: bool) -> bool {
         let name = path::base_name(file);
         if is_directory {
             return !matches_any(&self.exclude_directories, name);

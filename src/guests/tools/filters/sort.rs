@@ -58,7 +58,7 @@ impl Key {
 }
 
 #[derive(Clone, Debug)]
-pub struct Sort {
+pub(crate) struct Sort {
     lines: Vec<String>,
     flags: String,
     separator: Option<char>,
@@ -67,7 +67,7 @@ pub struct Sort {
 
 impl Sort {
     #[must_use]
-    pub fn new(arguments: &Arguments) -> Self {
+    pub(crate) fn new(arguments: &Arguments) -> Self {
         let keys = values_of(arguments, 'k').into_iter().flat_map(Key::parse).collect();
         let separator = arguments.value('t').and_then(|text| text.chars().next());
         Self { lines: Vec::new(), flags: arguments.letters.clone(), separator, keys }

@@ -12,7 +12,7 @@ const BUSYBOX_WIDTH: usize = 9;
 const GNU_WIDTH: usize = 7;
 
 #[derive(Clone, Debug)]
-pub struct Wc {
+pub(crate) struct Wc {
     flavour: Flavour,
     /// The option letters; empty selects lines, words and bytes.
     flags: String,
@@ -30,12 +30,12 @@ struct Counts {
 
 impl Wc {
     #[must_use]
-    pub fn new(flags: &str, flavour: Flavour) -> Self {
+    pub(crate) fn new(flags: &str, flavour: Flavour) -> Self {
         Self { flavour, flags: flags.to_owned(), counted: Vec::new(), is_in_word: false }
     }
 
     #[must_use]
-    pub fn render(&self) -> String {
+    pub(crate) fn render(&self) -> String {
         let mut rows = self.counted.clone();
         if rows.len() > 1 {
             let mut total = Counts::default();

@@ -12,7 +12,7 @@ use podlab_session::catch_up::catch_up;
 use super::teacher::Teacher;
 use crate::action::ClassCommand;
 use crate::catch_up::{NoWay, way_to};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// Every class is played with it.
 const SEED: u64 = 1;

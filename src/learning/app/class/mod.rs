@@ -26,7 +26,7 @@ use podlab_session::Session;
 
 use crate::action::Action;
 use crate::locale::Locale;
-use crate::state::active_session::{ActiveSession, ActiveSessionExt};
+use crate::state::active_session::ActiveSession;
 use crate::state::terminals::Terminals;
 use crate::symbols::Meaning;
 pub use seat::SaveSeat;

@@ -4,7 +4,7 @@ use podlab_classroom::programme::ListedLesson;
 use podlab_scenario::course::Course;
 use podlab_session::Session;
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// What a learner is asked before an exam begins. `None` for any other lesson, and for an exam that
 /// was handed in.

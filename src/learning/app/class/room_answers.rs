@@ -14,7 +14,7 @@ use podlab_session::Fault;
 
 use super::teacher::Teacher;
 use crate::lab::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 use crate::web::content::Remark;
 use crate::wording::fault_effect;

@@ -10,7 +10,7 @@ use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::{Scenario, board, notes};
 
 use super::teacher::Teacher;
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 use crate::web::content::Remark;
 

@@ -17,7 +17,7 @@ use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
 use crate::lab::variants::{self, Compared, Rows};
 use crate::lab::verdict;
 use crate::lab::{fix_tests, results, words};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 #[derive(Default)]

@@ -13,7 +13,7 @@ use super::scene::Scene;
 use crate::lab;
 use crate::lab::report::Sentence;
 use crate::lab::{headline, playback, results, runs, words};
-use crate::locale::{LocaleExt, minutes_and_seconds};
+use crate::locale::minutes_and_seconds;
 use crate::symbols::Meaning;
 use crate::text::cut;
 

@@ -19,7 +19,6 @@ use super::scene::Scene;
 use super::status::{Severity, Status, StatusRow};
 use crate::lab::state::LabCommand;
 use crate::lab::words;
-use crate::locale::LocaleExt;
 
 /// A command has shown its effect in the status after this long.
 const REACTION_TIME: SimDuration = SimDuration::from_secs(2);

@@ -15,7 +15,6 @@ use podlab_terminal::{Command, Terminal};
 use super::node_shell;
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
-use crate::state::lesson_list::LessonListExt;
 use crate::state::terminals::Terminals;
 use crate::state::{course, incidents};
 use crate::wording::fault_effect;

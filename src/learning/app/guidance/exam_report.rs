@@ -2,8 +2,8 @@
 
 use podlab_engine::Sort;
 use podlab_scenario::assessment::Score;
+use podlab_scenario::format::Predict;
 use podlab_scenario::goal::{Fact, Mismatch};
-use podlab_scenario::spec::Predict;
 use podlab_scenario::{GoalState, Lesson, Loss, MissedPart, draw, missed_parts};
 
 use super::{assessment, unmet};
@@ -87,7 +87,8 @@ fn missed_question(
     step: usize,
     question: &Predict,
 ) -> String {
-    let option = |index: usize| question.options.get(index).map_or("", |it| context.read(it));
+    let option =
+        |index: usize| question.options.get(index).map_or("", |choice| context.read(&choice.say));
     let given = match lesson.steps()[step].answer {
         Some(answer) => context.sentence("exam-your-answer", &[("answer", option(answer.option))]),
         None => context.text("exam-no-answer"),

@@ -19,7 +19,7 @@ use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
 use crate::state::terminals::Terminals;
 use crate::target::{Body, Seen, Target};
-use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::topology_item::TopologyItem;
 
 /// Keys of this rank and above are in the help only.
 const RANK_HELP_ONLY: u8 = 9;

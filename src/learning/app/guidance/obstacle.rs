@@ -15,7 +15,7 @@ use podlab_session::{Branch, Cluster, is_system_namespace};
 use super::{secrets, unmet};
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
-use crate::why::{Answer, Reader, ReaderExt, Situation};
+use crate::why::{Answer, Reader, Situation};
 
 const NO_ROOM_TO_SURGE: &str = "deployment-no-room-to-surge";
 const QUOTA_EXCEEDED: &str = "quota-exceeded";

@@ -1,7 +1,6 @@
 //! The question of a step as this learner has it.
 
 use podlab_classroom::handout::is_withheld;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::markdown::Node;
 use podlab_scenario::script::only_looks;
 use podlab_scenario::teaching::{self, Asked};
@@ -30,11 +29,8 @@ pub fn is_revealed(context: &Context<'_>, lesson: &Lesson, step: usize) -> bool 
 /// no goal that would wait for it.
 pub(super) fn awaits_trial(context: &Context<'_>, lesson: &Lesson) -> bool {
     let (scenario, shown) = (lesson.scenario(), lesson.shown());
-    let is_prediction = ScenarioSpec::of(scenario).is_prediction(shown);
-    let step = ScenarioSpec::of(scenario)
-        .steps
-        .get(shown)
-        .filter(|step| is_prediction && step.goal.is_none());
+    let is_prediction = scenario.spec().is_prediction(shown);
+    let step = scenario.spec().steps.get(shown).filter(|step| is_prediction && step.goal.is_none());
     let is_given_up = context.active.is_some_and(|it| it.view.untried_step == Some(shown));
     !is_given_up && step.is_some_and(|step| story_commands::is_untried(context, step))
 }

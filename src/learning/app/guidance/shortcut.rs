@@ -9,7 +9,7 @@ use podlab_session::undo::{self, Reach, Undone};
 
 use super::instruction;
 use crate::context::Context;
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::state::active_session::ActiveSession;
 use crate::text;
 
@@ -85,7 +85,6 @@ pub fn travel(
         }
     };
 
-    active.console.discard_undone(&active.session, &locale.text("prompt-undone"));
     active.view.lab.cancel();
     active.view.dashboard.fixes.is_wanted = false;
     active.view.epoch += 1;

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use podlab_scenario::format::{ScenarioSpec, Step};
+use podlab_scenario::format::Step;
 use podlab_scenario::markdown::{Document, Kind, Node};
 use podlab_scenario::{GoalState, HintAge, Lesson, board};
 
@@ -139,7 +139,7 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
         parts.push(Part::Debrief);
     } else if !lesson.is_solved() && !lesson.is_behind() {
         // Beside a goal that is reached, "That won't solve it" would be false.
-        let known = &ScenarioSpec::of(lesson.scenario()).wrong;
+        let known = &lesson.scenario().spec().wrong;
         // What was done in an earlier step was no try at this one.
         let since = lesson.steps().get(lesson.shown()).and_then(|step| step.began_at);
         let present = lesson.mistakes().filter(|(_, it)| it.is_present && Some(it.at) > since);
@@ -166,9 +166,9 @@ fn put_new_hint_last(lesson: &Lesson, parts: &mut [Part]) {
 }
 
 fn parts_of_step(context: &Context<'_>, lesson: &Lesson, step: usize) -> Vec<Part> {
-    let has_question = ScenarioSpec::of(lesson.scenario()).steps[step].predict.is_some();
+    let has_question = lesson.scenario().spec().steps[step].predict.is_some();
     let is_open = step == lesson.shown() && lesson.shown_question().is_some();
-    let is_late = ScenarioSpec::of(lesson.scenario()).is_prediction(step)
+    let is_late = lesson.scenario().spec().is_prediction(step)
         && question::is_revealed(context, lesson, step);
     let verdict = (has_question && !is_open).then_some(Part::Verdict { step, is_late });
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use podlab_engine::{SimTime, Sort};
 use podlab_model::{Kind, ObjectKey, Pod};
 use podlab_scenario::LessonAction;
-use podlab_scenario::format::{ScenarioSpec, Step};
+use podlab_scenario::format::Step;
 use podlab_scenario::markdown::{Document, Node};
 use podlab_scenario::script::only_looks;
 use podlab_session::Session;
@@ -79,10 +79,8 @@ pub fn keeps_step(context: &Context<'_>) -> bool {
         return false;
     }
 
-    let commands = commands_in(&texts_of(
-        context,
-        &ScenarioSpec::of(lesson.scenario()).steps[..=lesson.current()],
-    ));
+    let commands =
+        commands_in(&texts_of(context, &lesson.scenario().spec().steps[..=lesson.current()]));
     if lesson.current() + 1 < lesson.steps().len() {
         return !commands.is_empty();
     }
@@ -166,7 +164,7 @@ fn has_names_of(command: &StoryCommand, line: &str) -> bool {
 
 pub(super) fn is_meant_to_fail(context: &Context<'_>, line: &str) -> bool {
     let lesson = context.session().map(Session::lesson);
-    lesson.is_some_and(|it| ScenarioSpec::of(it.scenario()).is_meant_to_fail(it.shown(), line))
+    lesson.is_some_and(|it| it.scenario().spec().is_meant_to_fail(it.shown(), line))
 }
 
 fn present_host(context: &Context<'_>) -> Option<String> {
@@ -194,7 +192,7 @@ fn for_workstation(context: &Context<'_>) -> Vec<StoryCommand> {
     let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
     let Some(state) = lesson.steps().get(lesson.shown()) else { return Vec::new() };
 
-    let steps = &ScenarioSpec::of(lesson.scenario()).steps[..=lesson.shown()];
+    let steps = &lesson.scenario().spec().steps[..=lesson.shown()];
     let mut texts = texts_of(context, steps);
     if lesson.shown_question().is_some() && !lesson.is_behind() {
         texts[lesson.shown()] = text_of(&StepText::of(context, &steps[lesson.shown()]).opening());
@@ -243,7 +241,7 @@ fn wrong_pod(context: &Context<'_>, commands: &[StoryCommand]) -> Option<(usize,
 /// Whether the learner is to do the shown step alone. Its printed commands are still typed on request.
 pub(super) fn is_unaided(context: &Context<'_>) -> bool {
     let lesson = context.session().map(Session::lesson);
-    lesson.is_some_and(|it| ScenarioSpec::of(it.scenario()).is_unaided(it.shown()))
+    lesson.is_some_and(|it| it.scenario().spec().is_unaided(it.shown()))
 }
 
 /// The lines that somebody would copy from a hint, with those for a node.
@@ -362,7 +360,7 @@ fn entered_in_step(context: &Context<'_>) -> Vec<Entered> {
 fn entered_since(context: &Context<'_>, since: SimTime, first_step: usize) -> Vec<Entered> {
     let Some(active) = context.active else { return Vec::new() };
     let lesson = active.session.lesson();
-    let spec = ScenarioSpec::of(lesson.scenario());
+    let spec = lesson.scenario().spec();
 
     let mut entered = Vec::new();
     for terminal in active.screens() {
@@ -488,8 +486,7 @@ pub fn has_run(context: &Context<'_>, command: &str) -> bool {
     let is_it = |line: &str| command_line::is_same(line, &first);
     let has_worked = |it: &Entered| !it.has_failed && is_it(&it.line);
     let lesson = active.session.lesson();
-    let so_far =
-        ScenarioSpec::of(lesson.scenario()).steps.get(..=lesson.shown()).unwrap_or_default();
+    let so_far = lesson.scenario().spec().steps.get(..=lesson.shown()).unwrap_or_default();
     let mut asked_for = commands_in(&texts_of(context, so_far));
     for hint in lesson.steps().get(lesson.shown()).into_iter().flat_map(|step| &step.hints) {
         asked_for.extend(commands_of_hint(&context.document(context.read(hint))));
@@ -502,7 +499,10 @@ pub fn has_run(context: &Context<'_>, command: &str) -> bool {
     }
 
     entered_since(context, SimTime::ZERO, 0).iter().any(has_worked)
-        || active.console.has_run(command_line::without_kubectl(command.trim_end()))
+        || active
+            .stored_commands
+            .started(&active.session)
+            .any(|stored| stored.line == command.trim_end())
 }
 
 fn texts_of(context: &Context<'_>, steps: &[Step]) -> Vec<Arc<Document>> {

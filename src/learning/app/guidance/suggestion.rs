@@ -3,7 +3,6 @@
 
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, Pod, PodPhase, Resource};
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::script::has_word;
 use podlab_terminal::{ShellState, Terminal};
 
@@ -127,7 +126,7 @@ pub fn why_none(context: &Context<'_>) -> Option<String> {
         () if let Some(sentence) = awaited(context) => return Some(sentence),
         () if lesson.shown_question().is_some() => "lesson-do-answer",
         () if lesson.next_action().is_some() => "prompt-none-left-go-on",
-        () if ScenarioSpec::of(lesson.scenario()).is_unaided(lesson.shown()) => "prompt-unaided",
+        () if lesson.scenario().spec().is_unaided(lesson.shown()) => "prompt-unaided",
         () => "prompt-none-left",
     }))
 }

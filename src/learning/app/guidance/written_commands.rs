@@ -1,8 +1,8 @@
 //! All commands that the steps and hints of a lesson have, in any language, for its author's checks.
 
+use podlab_scenario::format::Hint;
 use podlab_scenario::markdown::{CodeBlock, Document, Node};
 use podlab_scenario::script::has_word;
-use podlab_scenario::spec::Hint;
 use podlab_scenario::{Scenario, Text};
 
 use super::node_shell::{EXIT, login_host};

@@ -2,9 +2,9 @@
 
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::experiment::{is_experiment, is_stepless};
+use podlab_scenario::format::{Goal, ScenarioSpec, Step};
 use podlab_scenario::pages::document::Content;
 use podlab_scenario::pages::{Document, PageKind, Pages};
-use podlab_scenario::spec::{Goal, ScenarioSpec, Step};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Lesson, Scenario};
 
@@ -145,7 +145,7 @@ impl Article<'_> {
             format!(
                 "<li{}><b>{number}</b><div>{}{}</div></li>",
                 if is_marked { " class=\"right\"" } else { "" },
-                writer.inline(&asked.predict.options[option]),
+                writer.inline(&asked.predict.options[option].say),
                 self.notes.map_or_else(String::new, |notes| notes.reply(step, option)),
             )
         });

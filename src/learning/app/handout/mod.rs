@@ -32,7 +32,7 @@ use crate::context::Context;
 use crate::locale::Locale;
 use crate::picture::look::Look;
 use crate::screen_name::ScreenName;
-use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::state::lesson_list::LessonList;
 use crate::symbols::{Glyphs, Symbols};
 use html::{css_string, escaped};
 use walkthrough::Walkthrough;

@@ -1,8 +1,7 @@
 //! What only the teacher's handout has: answers, hints, solutions, timing, mistakes and the debrief.
 
 use podlab_engine::SimDuration;
-use podlab_scenario::format::{self, WAIT_FOR_STEP};
-use podlab_scenario::spec::{Hint, ScenarioSpec, Step};
+use podlab_scenario::format::{Hint, ScenarioSpec, Step, WAIT_FOR_STEP};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::typed_solution::typed;
 use podlab_scenario::{Command, GoalState, notes};
@@ -40,10 +39,7 @@ impl<'n> Notes<'n> {
 
     /// What whoever chooses this wrong option has misunderstood.
     pub(super) fn reply(self, step: usize, option: usize) -> String {
-        let reply = format::ScenarioSpec::of(self.walk.run.scenario())
-            .options(step)
-            .get(option)
-            .map(|it| &it.reply);
+        let reply = self.walk.run.scenario().spec().options(step).get(option).map(|it| &it.reply);
         let reply = reply.filter(|reply| !reply.is_empty());
         reply.map_or_else(String::new, |it| format!("<small>{}</small>", self.writer.inline(it)))
     }
@@ -98,7 +94,7 @@ impl<'n> Notes<'n> {
         let hints: String = hints.collect();
         let hints = if hints.is_empty() { hints } else { format!("<ol>{hints}</ol>") };
 
-        let setup = &format::ScenarioSpec::of(self.walk.run.scenario()).steps[step].setup;
+        let setup = &self.walk.run.scenario().spec().steps[step].setup;
         self.note("handout-setup", &commands(setup))
             + &self.note("handout-hints", &hints)
             + &self.note("handout-solution", &commands(&self.walk.steps[step].entries))

@@ -8,7 +8,6 @@ use super::Print;
 use super::html::{self, escaped};
 use super::{Audience, Printer};
 use crate::context::Context;
-use crate::locale::LocaleExt;
 use crate::picture::legend;
 use crate::picture::look::{Look, Vocabulary};
 use crate::state::preferences::Motion;

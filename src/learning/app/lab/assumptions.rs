@@ -10,7 +10,7 @@ use podlab_session::is_system_namespace;
 
 use super::report::Sentence;
 use super::{overview, words};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 /// Empty if the scenario has its own visitors, and podlab knows all its programs.

@@ -12,7 +12,7 @@ use super::pane::{LabBlock, Offer, Pane, RowLook};
 use super::report::{self, Report, Sentence};
 use super::words;
 use crate::context::Context;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 

@@ -10,7 +10,7 @@ use unicode_width::UnicodeWidthStr;
 use super::assumptions;
 use super::report::Sentence;
 use super::words::{count, time};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 const TEXT_BAR_COLUMNS: usize = 16;

@@ -7,7 +7,7 @@ use super::results::Summary;
 use super::sections;
 use super::table::Table;
 use super::words::{count, time};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 pub const UNKNOWN: &str = "?";

@@ -7,7 +7,7 @@ use podlab_scenario::failure::{Plan, Symptom};
 
 use super::report::Sentence;
 use super::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 /// A kubelet that is connected begins to stop a Pod within this time.

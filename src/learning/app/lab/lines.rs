@@ -6,7 +6,7 @@ use podlab_scenario::failure::{Plan, Target};
 
 use super::report::Sentence;
 use super::{headline, words};
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 
 /// One fact.

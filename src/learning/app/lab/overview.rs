@@ -10,7 +10,7 @@ use podlab_scenario::failure::{selects, workload_of};
 use podlab_session::{Cluster, Load, is_system_namespace};
 
 use super::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 const WORKLOAD_KINDS: [Kind; 4] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod];
 /// The rows of a larger application are only counted.

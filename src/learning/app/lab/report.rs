@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::lines::Line;
 use super::words::{count, time, whole_seconds};
 use super::{assumptions, harms};
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 
 /// A failure in a large cluster may harm hundreds of workloads.

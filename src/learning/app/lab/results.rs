@@ -12,7 +12,7 @@ use podlab_scenario::{failure, fault_syntax, narration};
 use super::report::{self, Moment, Report, Sentence, earlier};
 use super::words::{self, time, whole_seconds};
 use super::{harms, headline, sections, standing, verdict};
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 use crate::wording::violation;
 

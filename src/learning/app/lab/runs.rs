@@ -9,7 +9,7 @@ use podlab_session::Cluster;
 use super::chart::{self, Bar, Chart};
 use super::report::Sentence;
 use super::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 /// The first run is shown, and so many of the last.

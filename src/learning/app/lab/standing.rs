@@ -6,7 +6,7 @@ use podlab_model::Kind;
 
 use super::report::Sentence;
 use super::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 const CLAUSES_MAX: usize = 6;

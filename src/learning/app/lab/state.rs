@@ -26,7 +26,7 @@ use super::saving::Saved;
 use super::words;
 use crate::background::{Task, Work};
 use crate::guidance::timed_event;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
 pub(crate) const SIGNALS_PER_FRAME: u64 = 2_000;

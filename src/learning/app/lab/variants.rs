@@ -14,7 +14,7 @@ use super::results::{self, Summary};
 use super::table::Table;
 use super::verdict;
 use super::words::{count, time};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 /// The runs of one set-up. There are none if it could not be played.

@@ -7,7 +7,7 @@ use podlab_scenario::goal::Doubt;
 
 use super::report::Sentence;
 use super::words;
-use crate::locale::{Locale, LocaleExt, minutes_and_seconds};
+use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 
 /// What has failed, or else how many expectations have passed. `None` if there is nothing to conclude.

@@ -7,7 +7,7 @@ pub use podlab_lab::whole_seconds;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Failure, Group, Need, Plan, Symptom};
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// `47 s` or `5 min 50 s`, to the nearest second.
 #[must_use]

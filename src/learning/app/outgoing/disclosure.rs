@@ -13,7 +13,7 @@ use podlab_session::past::Past;
 use podlab_session::recording::typed_lines;
 use serde_json::json;
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// Whether the user has agreed to pass on what is private.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,7 +10,6 @@ use podlab_import::{AllowList, Withheld, is_place_of_credential};
 use podlab_model::Kind;
 use podlab_scenario::bundle::references;
 use podlab_scenario::experiment::is_experiment;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::own_files::own_path;
 use podlab_scenario::secrets::HIDDEN;
 use podlab_scenario::{Scenario, catalog, failure};
@@ -154,7 +153,7 @@ impl PrivateValues {
         let mut public = Vec::from_iter(references::paths(scenario));
         public.extend([scenario.source.to_string(), scenario.name().to_owned()]);
         public.push(json!(scenario.spec().title).to_string());
-        public.extend(ScenarioSpec::of(scenario).variants.iter().map(|it| it.name.clone()));
+        public.extend(scenario.spec().variants.iter().map(|it| it.name.clone()));
         Self::new(material, built_in, &public.join("\n"), &|_| true)
     }
 

@@ -7,7 +7,7 @@ use podlab_printers::{PodSummary, cells, columns};
 
 use crate::context::Context;
 use crate::symbols::Meaning;
-use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::topology_item::TopologyItem;
 use crate::wording::status;
 
 /// `web-1  2/2 Running  10.244.1.3`, with the number of restarts if there were any.

@@ -13,7 +13,6 @@ use podlab_picture::{Id, Mark};
 use super::ink::{self, Ink};
 use super::look::{Look, Vocabulary};
 use super::phrase::Phrase;
-use crate::locale::LocaleExt;
 
 /// The statuses of Pods that are too long for a narrow card, and what is left of them there.
 const SHORT_STATUSES: [(&str, &str); 9] = [

@@ -64,13 +64,8 @@ pub struct AnswerOption {
     pub(super) is_right: bool,
 }
 
-/// The methods of [`Block`] that the faces use and the library does not export.
-pub trait BlockExt {
-    fn command(line: impl Into<String>) -> Self;
-}
-
-impl BlockExt for Block {
-    fn command(line: impl Into<String>) -> Self {
+impl Block {
+    pub fn command(line: impl Into<String>) -> Self {
         Self::Choice { line: line.into(), label: String::new() }
     }
 }

@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
 
@@ -18,7 +17,6 @@ use crate::lab::board;
 use crate::pane::home::other_entries::OtherEntries;
 use crate::pane::home::rows::heading_title;
 use crate::pane::home::search::searched_text;
-use crate::plain::block::BlockExt;
 use crate::state::course;
 
 /// A part of the story that is printed once. The first number is the index of a step.
@@ -59,7 +57,7 @@ pub enum Part {
 
 /// The parts of the story so far, in order.
 pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
-    let spec = ScenarioSpec::of(lesson.scenario());
+    let spec = lesson.scenario().spec();
     let mut parts = vec![Part::Title];
     if let Some(assessment) = lesson.assessment() {
         parts.push(Part::HandIn);
@@ -113,7 +111,7 @@ fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<
     match part {
         story::Part::Step { step } => {
             let is_reached = step < lesson.current() && !lesson.is_skipped(step);
-            let has_question = ScenarioSpec::of(lesson.scenario()).steps[step].predict.is_some();
+            let has_question = lesson.scenario().spec().steps[step].predict.is_some();
             let mut parts = vec![Part::Step(step)];
             parts.extend(is_reached.then_some(Part::Reached(step)));
             parts.extend(task(step).filter(|_| !has_question));
@@ -138,7 +136,7 @@ fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<
 }
 
 pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> {
-    let spec = ScenarioSpec::of(lesson.scenario());
+    let spec = lesson.scenario().spec();
 
     let session = context.session().expect("a lesson is open");
 
@@ -172,7 +170,7 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
         Part::Options(step) => {
             let Asked { predict, order, .. } = asked(context, lesson, step);
             let labels =
-                order.iter().map(|it| context.read(&predict.options[*it]).replace('`', ""));
+                order.iter().map(|it| context.read(&predict.options[*it].say).replace('`', ""));
             labels
                 .zip(1..)
                 .map(|(label, number)| Block::Choice { line: format!("{number}"), label })
@@ -188,13 +186,15 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
                 Some(_) => "plain-wrong",
                 None => "plain-answer",
             };
-            let right =
-                question.options.get(question.answer).map_or("", |option| context.read(option));
+            let right = question
+                .options
+                .get(question.answer)
+                .map_or("", |option| context.read(&option.say));
             let text = context.locale.with(id, &[("answer", right.into())]);
 
             let chosen = lesson.steps()[step].answer.map(|answer| answer.option);
             let options = asked.order.iter().copied().map(|index| AnswerOption {
-                label: context.read(&question.options[index]).replace('`', ""),
+                label: context.read(&question.options[index].say).replace('`', ""),
                 is_chosen: chosen == Some(index),
                 is_right: index == question.answer,
             });
@@ -315,7 +315,7 @@ fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Asked<'l
 }
 
 fn goal_title<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Option<&'l str> {
-    Some(context.read(&ScenarioSpec::of(lesson.scenario()).steps[step].goal.as_ref()?.title))
+    Some(context.read(&lesson.scenario().spec().steps[step].goal.as_ref()?.title))
 }
 
 /// The text `id` with the title of the step's goal; nothing for a step without one.

@@ -4,10 +4,8 @@ use podlab_explain::diagnosis::Subject;
 use podlab_model::Kind;
 
 use super::block::Block;
-use crate::plain::block::BlockExt;
 use crate::why::{
-    Answer, AnswerExt, Intended, Question, QuestionError, Reader, Row, Situation, Survey,
-    command_for, listing,
+    Answer, Intended, Question, QuestionError, Reader, Row, Situation, Survey, command_for, listing,
 };
 
 /// A question without a subject is answered with at most this many to choose from.

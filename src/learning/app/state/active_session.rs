@@ -1,4 +1,4 @@
-//! The session that is being played, with its console, caches and fork; and the commands that
+//! The session that is being played, with its caches and fork; and the commands that
 //! change its time.
 
 use podlab_engine::SimDuration;
@@ -13,9 +13,9 @@ use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
 use super::reading::Reading;
 use super::room::Room;
+use super::stored_commands::StoredCommands;
 use super::terminals::ShellPane;
 use crate::action::TimeCommand;
-use crate::compat::console::Console;
 use crate::dashboard::Dashboard;
 use crate::dashboard::fixes::Fixes;
 use crate::guidance::obstacle;
@@ -35,8 +35,7 @@ pub struct ActiveSession {
     pub other: Option<Session>,
     /// After a fork: whether the session in front is the fork (B) and not the original (A).
     pub is_fork: bool,
-    /// What ran without the workstation.
-    pub console: Console,
+    pub stored_commands: StoredCommands,
     pub object_cache: ObjectCache,
     /// The selected task of an exam.
     pub task: usize,
@@ -86,7 +85,7 @@ pub struct ViewState {
 impl ActiveSession {
     #[must_use]
     pub fn new(session: Session) -> Self {
-        let console = Console::of(&session);
+        let stored_commands = StoredCommands::of(&session);
         // An exam of questions goes on after the last one that has an answer.
         let steps = session.lesson().steps();
         let answered = steps.iter().rposition(|step| step.answer.is_some());
@@ -96,7 +95,7 @@ impl ActiveSession {
             session,
             other: None,
             is_fork: false,
-            console,
+            stored_commands,
             object_cache: ObjectCache::default(),
             task,
             view: ViewState { epoch: 1, ..ViewState::default() },
@@ -110,7 +109,7 @@ impl ActiveSession {
     /// view.
     pub fn replace(&mut self, mut session: Session) {
         session.look_as(&self.session);
-        self.console = Console::of(&session);
+        self.stored_commands = StoredCommands::of(&session);
         self.view.shell.follow(&session);
         self.session = session;
         self.view.epoch += 1;
@@ -260,33 +259,20 @@ impl ActiveSession {
         self.view.epoch += 1;
         Some("said-swapped")
     }
-}
 
-/// The methods of [`ActiveSession`] that the faces use and the library does not export.
-pub trait ActiveSessionExt {
-    fn view(&self) -> &ViewState;
-
-    fn view_mut(&mut self) -> &mut ViewState;
-
-    fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R;
-
-    fn with_fixes<R>(&mut self, work: impl FnOnce(&mut Fixes, &mut Lab, &Session) -> R) -> R;
-}
-
-impl ActiveSessionExt for ActiveSession {
-    fn view(&self) -> &ViewState {
+    pub fn view(&self) -> &ViewState {
         &self.view
     }
 
-    fn view_mut(&mut self) -> &mut ViewState {
+    pub fn view_mut(&mut self) -> &mut ViewState {
         &mut self.view
     }
 
-    fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R {
+    pub fn with_lab<R>(&mut self, work: impl FnOnce(&mut Lab, &mut Session) -> R) -> R {
         work(&mut self.view.lab, &mut self.session)
     }
 
-    fn with_fixes<R>(&mut self, work: impl FnOnce(&mut Fixes, &mut Lab, &Session) -> R) -> R {
+    pub fn with_fixes<R>(&mut self, work: impl FnOnce(&mut Fixes, &mut Lab, &Session) -> R) -> R {
         work(&mut self.view.dashboard.fixes, &mut self.view.lab, &self.session)
     }
 }

@@ -9,7 +9,7 @@ use podlab_scenario::Scenario;
 use podlab_scenario::course::Chapter;
 use podlab_scenario::learning_path::{LearningPath, Section};
 
-use super::lesson_list::{LessonList, LessonListExt};
+use super::lesson_list::LessonList;
 
 /// The lessons below one heading.
 pub struct Group<'l> {

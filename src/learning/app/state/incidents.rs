@@ -1,7 +1,6 @@
 //! The incidents that a learner is offered: those that need only concepts of solved lessons.
 
 use podlab_engine::SortedSet;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::incident::{Application, IncidentName, LEVEL_MAX, Topic};
 
 use super::lesson_list::LessonList;
@@ -10,7 +9,7 @@ use super::lesson_list::LessonList;
 pub fn offered(list: &LessonList) -> Vec<IncidentName> {
     let solved = list.scenarios.iter().filter(|lesson| list.is_solved(lesson.name()));
     let learned: SortedSet<&str> =
-        solved.flat_map(|it| &ScenarioSpec::of(it).teaches).map(String::as_str).collect();
+        solved.flat_map(|it| &it.spec().teaches).map(String::as_str).collect();
     // A newcomer's home opens without reading the applications.
     if learned.is_empty() {
         return Vec::new();

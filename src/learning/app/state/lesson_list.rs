@@ -329,78 +329,50 @@ impl LessonList {
     pub fn save_error(&self) -> Option<&str> {
         self.save_error.as_deref()
     }
-}
 
-/// The methods of [`LessonList`] that the faces use and the library does not export.
-pub trait LessonListExt {
     /// The course that home shows.
-    fn course(&self) -> &'static Course;
-
-    /// Shows an author's course with these lessons, in place of all others.
-    fn open_course(&mut self, course: &'static Course, lessons: Vec<Arc<Scenario>>);
-
-    fn remove_own(&mut self, name: &str);
-
-    /// Records progress for this scenario from now on. Returns whether that changed the progress.
-    fn begin(&mut self, opened: &Arc<Scenario>) -> bool;
-
-    /// Records that the open experiment has been watched to its end.
-    fn record_watched(&mut self, name: &str, seconds: u64);
-
-    fn choose_language(&mut self, language: Language);
-
-    /// The name of the next card of today's review.
-    fn next_card(&self) -> Option<String>;
-
-    /// Merges what another podlab process has saved in the meantime, and saves.
-    fn merge_and_save(&mut self);
-
-    fn review(&self) -> &Review;
-
-    fn review_mut(&mut self) -> &mut Review;
-
-    /// Adds the lessons that were solved before there was a log of reviews to that log.
-    fn migrate_review(&mut self);
-}
-
-impl LessonListExt for LessonList {
-    fn course(&self) -> &'static Course {
+    pub fn course(&self) -> &'static Course {
         self.review.course()
     }
 
-    fn open_course(&mut self, course: &'static Course, lessons: Vec<Arc<Scenario>>) {
+    /// Shows an author's course with these lessons, in place of all others.
+    pub fn open_course(&mut self, course: &'static Course, lessons: Vec<Arc<Scenario>>) {
         self.review.set_course(course);
         self.scenarios = lessons;
         self.own = 0;
         self.path = None;
     }
 
-    fn begin(&mut self, opened: &Arc<Scenario>) -> bool {
+    /// Records progress for this scenario from now on. Returns whether that changed the progress.
+    pub fn begin(&mut self, opened: &Arc<Scenario>) -> bool {
         self.progress_key = (!self.owns_name(opened)).then(|| attempt_key::of_text(opened));
         self.progress_key.is_none() && self.open_at(opened.name())
     }
 
-    fn record_watched(&mut self, name: &str, seconds: u64) {
+    /// Records that the open experiment has been watched to its end.
+    pub fn record_watched(&mut self, name: &str, seconds: u64) {
         self.progress.record(self.progress_key.as_deref().unwrap_or(name), 1, true, 0, seconds);
     }
 
-    fn remove_own(&mut self, name: &str) {
+    pub fn remove_own(&mut self, name: &str) {
         if let Some(index) = self.scenarios[..self.own].iter().position(|own| own.name() == name) {
             self.scenarios.remove(index);
             self.own -= 1;
         }
     }
 
-    fn choose_language(&mut self, language: Language) {
+    pub fn choose_language(&mut self, language: Language) {
         self.progress.language = Some(language.tag().to_owned());
         self.is_language_unsaved = true;
     }
 
-    fn next_card(&self) -> Option<String> {
+    /// The name of the next card of today's review.
+    pub fn next_card(&self) -> Option<String> {
         Some(card::review_name(self.review.standing().due.first()?.card, self.review.next_seed()))
     }
 
-    fn merge_and_save(&mut self) {
+    /// Merges what another podlab process has saved in the meantime, and saves.
+    pub fn merge_and_save(&mut self) {
         let Some(store) = &self.store else { return };
         let saved = store.load().and_then(|stored| {
             self.progress.merge(&stored);
@@ -415,15 +387,16 @@ impl LessonListExt for LessonList {
         self.save_error = saved.and_then(|()| self.review.merge_and_save()).err();
     }
 
-    fn review(&self) -> &Review {
+    pub fn review(&self) -> &Review {
         &self.review
     }
 
-    fn review_mut(&mut self) -> &mut Review {
+    pub fn review_mut(&mut self) -> &mut Review {
         &mut self.review
     }
 
-    fn migrate_review(&mut self) {
+    /// Adds the lessons that were solved before there was a log of reviews to that log.
+    pub fn migrate_review(&mut self) {
         self.review.migrate(&self.progress);
     }
 }

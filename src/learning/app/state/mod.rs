@@ -23,5 +23,6 @@ pub mod reading;
 pub mod review;
 pub mod room;
 pub mod scenario_folder;
+pub mod stored_commands;
 pub mod terminals;
 pub mod tour;

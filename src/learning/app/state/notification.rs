@@ -2,10 +2,10 @@
 //! in front.
 
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::spec::Goal;
+use podlab_scenario::format::Goal;
 use podlab_scenario::{GoalState, LanguageTag, Lesson};
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 /// A message: in the last line instead of the key hints, or above the bars if it is long.

@@ -94,16 +94,9 @@ impl ObjectCache {
             .map(|object| object.name().to_owned())
             .collect()
     }
-}
 
-/// The methods of [`ObjectCache`] that the faces use and the library does not export.
-pub trait ObjectCacheExt {
     /// Whether a kind has been listed since it has changed last.
-    fn has(&self, kind: Kind) -> bool;
-}
-
-impl ObjectCacheExt for ObjectCache {
-    fn has(&self, kind: Kind) -> bool {
+    pub fn has(&self, kind: Kind) -> bool {
         self.lists.get(&kind).is_some_and(|list| list.get().is_some())
     }
 }

@@ -13,7 +13,6 @@ use podlab_session::Session;
 use podlab_session::access::Credentials;
 
 use super::object_cache::ObjectCache;
-use crate::state::object_cache::ObjectCacheExt;
 
 /// How long a mark stays.
 const MARK_MICROS: u64 = 3_000_000;

@@ -19,7 +19,7 @@ use crate::guidance::timed_event;
 use crate::lab::time_chart::TimeChart;
 use crate::symbols::Meaning;
 use crate::text::width;
-use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::topology_item::TopologyItem;
 
 const CHART_COLUMNS: usize = 110;
 /// The texts and the rows of the chart share these lines, so that the picture above stays in place.

@@ -64,7 +64,7 @@ fn question(context: &Context<'_>, lesson: &Lesson, task: usize) -> Option<Node>
     let question = lesson.exam_question(task)?;
     let chosen = lesson.steps()[task].answer.map(|answer| answer.option);
     let choices = question.options.iter().enumerate().map(|(place, option)| Choice {
-        children: Reader::inert(context).inline(context.read(option)),
+        children: Reader::inert(context).inline(context.read(&option.say)),
         is_chosen: chosen == Some(place),
         is_right: None,
         command: Some(Command::Answer { place }),

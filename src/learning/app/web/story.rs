@@ -1,7 +1,6 @@
 //! The story of a lesson as a document: the shown step with its question, hints and warnings, and at
 //! the end the debrief. Earlier steps are folded away above it.
 
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
@@ -63,7 +62,7 @@ pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
     Document {
         key: format!("step {shown}"),
         label: Vec::from_iter(chapter.into_iter().chain(place)).join(" · "),
-        title: context.read(&ScenarioSpec::of(lesson.scenario()).title).to_owned(),
+        title: context.read(&lesson.scenario().spec().title).to_owned(),
         back: None,
         nodes,
     }
@@ -78,7 +77,7 @@ struct Story<'s> {
 impl Story<'_> {
     fn part(&mut self, part: Part) -> Vec<Node> {
         let (context, lesson) = (self.context, self.lesson);
-        let spec = ScenarioSpec::of(lesson.scenario());
+        let spec = lesson.scenario().spec();
         let asked = |step| question::asked(context, lesson, step);
         let text = |step: usize| StepText::of(context, &spec.steps[step]);
 
@@ -124,7 +123,8 @@ impl Story<'_> {
             let given = asked.answer.filter(|given| given.option == *option);
             let is_right = given.map_or(*option == predict.answer, |given| given.is_right);
             Choice {
-                children: Reader::inert(context).inline(context.read(&predict.options[*option])),
+                children: Reader::inert(context)
+                    .inline(context.read(&predict.options[*option].say)),
                 is_chosen: given.is_some(),
                 is_right: (!is_open && question::is_answer_known(asked)).then_some(is_right),
                 command: is_open.then_some(Command::Answer { place }),
@@ -161,7 +161,7 @@ impl Story<'_> {
 
     fn debrief(&mut self) -> Vec<Node> {
         let context = self.context;
-        let text = context.read(&ScenarioSpec::of(self.lesson.scenario()).debrief);
+        let text = context.read(&self.lesson.scenario().spec().debrief);
         if !summary::is_shown(context) {
             return self.with_deeds(text);
         }

@@ -2,8 +2,8 @@
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{
-    Change, Diagnosis, Health, Link, Outcome, Remedy, RemedyExt, Subject, Trial, answer,
-    handle_signal, slips_in,
+    Change, Diagnosis, Health, Link, Outcome, Remedy, Subject, Trial, answer, handle_signal,
+    slips_in,
 };
 use podlab_model::Pod;
 use podlab_scenario::fault_syntax;
@@ -294,24 +294,10 @@ impl Answer {
             _ => "other",
         }
     }
-}
 
-/// The methods of [`Answer`] that the faces use and the library does not export.
-pub trait AnswerExt {
     /// Follows a cluster that has moved on. A trial is kept while its remedy and the root are the
     /// same.
-    fn refresh(&mut self, cluster: &Cluster);
-
-    fn is_trying(&self) -> bool;
-
-    /// Works on the first trial that is not over.
-    fn try_remedies(&mut self, cluster: &Cluster, signals: u64);
-
-    fn rows(&self, reader: &Reader<'_>) -> Vec<Row>;
-}
-
-impl AnswerExt for Answer {
-    fn refresh(&mut self, cluster: &Cluster) {
+    pub fn refresh(&mut self, cluster: &Cluster) {
         let has_gone_back = cluster.now() < self.found_at;
         let is_old = cluster.now().since(self.found_at.min(cluster.now())) >= AGE_MAX;
         if !has_gone_back && !is_old && cluster.revision() == self.revision {
@@ -335,11 +321,12 @@ impl AnswerExt for Answer {
         }
     }
 
-    fn is_trying(&self) -> bool {
+    pub fn is_trying(&self) -> bool {
         self.trials.iter().any(Progress::is_open)
     }
 
-    fn try_remedies(&mut self, cluster: &Cluster, signals: u64) {
+    /// Works on the first trial that is not over.
+    pub fn try_remedies(&mut self, cluster: &Cluster, signals: u64) {
         let Some(index) = self.trials.iter().position(Progress::is_open) else { return };
         let progress = &mut self.trials[index];
 
@@ -356,7 +343,7 @@ impl AnswerExt for Answer {
         }
     }
 
-    fn rows(&self, reader: &Reader<'_>) -> Vec<Row> {
+    pub fn rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let mut rows = vec![self.title(reader)];
         if !slips_in(&self.diagnosis).is_empty() {
             rows.extend(slip_note::rows(slips_in(&self.diagnosis), reader.locale));

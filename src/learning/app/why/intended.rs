@@ -5,7 +5,6 @@ use podlab_engine::SimTime;
 use podlab_explain::diagnosis::{self, Diagnosis, Health, Subject};
 use podlab_lab::Account;
 use podlab_scenario::Scenario;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_session::Cluster;
 
 use super::Answer;
@@ -35,7 +34,7 @@ impl<'a> Intended<'a> {
     /// Until a lesson is solved, everything that is unwell is a problem.
     #[must_use]
     pub fn of(scenario: &'a Scenario, solved_at: Option<SimTime>) -> Self {
-        let reasons = &ScenarioSpec::of(scenario).leaves;
+        let reasons = &scenario.spec().leaves;
         solved_at.map_or_else(Self::default, |solved_at| Self { reasons, solved_at, account: None })
     }
 

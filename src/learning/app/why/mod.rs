@@ -16,7 +16,7 @@ mod row;
 mod situation;
 pub mod slip_note;
 
-pub use answer::{Answer, AnswerExt};
+pub use answer::Answer;
 pub use cost::{costs_hint, is_free};
 pub use intended::{Intended, Survey};
 pub use question::command_for;
@@ -43,16 +43,9 @@ impl<'a> Reader<'a> {
     fn clock(&self, at: SimTime) -> String {
         crate::context::clock(at, self.arrived_at)
     }
-}
 
-/// The methods of [`Reader`] that the faces use and the library does not export.
-pub trait ReaderExt<'a>: Sized {
     /// `None` at home.
-    fn of(context: &crate::context::Context<'a>) -> Option<Self>;
-}
-
-impl<'a> ReaderExt<'a> for Reader<'a> {
-    fn of(context: &crate::context::Context<'a>) -> Option<Self> {
+    pub fn of(context: &crate::context::Context<'a>) -> Option<Self> {
         let session = context.session()?;
         let arrived_at = session.cluster_arrived_at();
         Some(Self { cluster: session.cluster(), locale: context.locale, arrived_at })

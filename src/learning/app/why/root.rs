@@ -7,7 +7,6 @@ use podlab_explain::{Actor, CauseDetail, WhyLink};
 use podlab_model::{Kind, ObjectKey};
 
 use super::Reader;
-use crate::locale::LocaleExt;
 use crate::text;
 use crate::wording::cause_sentence;
 

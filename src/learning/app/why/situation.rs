@@ -8,10 +8,10 @@ use podlab_engine::{SimTime, Sort};
 use podlab_explain::CauseVerb;
 use podlab_explain::diagnosis::{self, Health, Subject, stands_for};
 use podlab_model::suggest::closest;
+use podlab_scenario::format::Step;
 use podlab_scenario::goal::{LookedAt, looked_at_by_unmet};
 use podlab_scenario::markdown::{Document, Node};
 use podlab_scenario::script::only_looks;
-use podlab_scenario::spec::Step;
 use podlab_scenario::{Language, Lesson, Run};
 use podlab_session::Cluster;
 use podlab_session::workstation::TERMINALS_MAX;
@@ -19,7 +19,7 @@ use podlab_session::workstation::TERMINALS_MAX;
 use super::{Intended, Question, is_free};
 use crate::context::Context;
 use crate::guidance::{secrets, story_commands};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::state::command_line::without_kubectl;
 
 /// An error is still in mind after a look at the file and one at the cluster.

@@ -1,7 +1,7 @@
 //! What a component has noted about its own action, in the user's language. The trace has these
 //! remarks in English, as part of the history. Messages of Kubernetes itself stay as they are.
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// The text id of each remark, and its form in the trace. `{}` stands for the variables `a`, `b`
 /// and `c`, in this order.

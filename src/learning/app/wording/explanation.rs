@@ -10,7 +10,7 @@ use podlab_session::{
 };
 
 use crate::context::{Context, clock};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// Longer lists end with the number of the remaining names.
 const NAMED_MAX: usize = 3;

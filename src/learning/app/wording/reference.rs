@@ -7,8 +7,8 @@ use podlab_scenario::{Lesson, catalog, markdown};
 
 use crate::context::Context;
 use crate::guidance::{statements, suggestion};
-use crate::locale::{Locale, LocaleExt};
-use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::locale::Locale;
+use crate::state::lesson_list::LessonList;
 use crate::text;
 
 /// A search shows this much of each definition.

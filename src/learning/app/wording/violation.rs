@@ -3,7 +3,7 @@
 use podlab_scenario::goal::Reading;
 use podlab_scenario::goal::check::Violation;
 
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::text::cut;
 
 /// A field may hold a whole file.

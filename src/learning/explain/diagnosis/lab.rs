@@ -12,9 +12,7 @@ use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
 use podlab_machine::Catalogue;
 
-use super::{
-    Change, Culprit, Message, Outcome, RemedyExt, Root, Subject, TEXTS, Texts, Trial, Value,
-};
+use super::{Change, Culprit, Message, Outcome, Root, Subject, TEXTS, Texts, Trial, Value};
 
 type Bundle = FluentBundle<FluentResource>;
 

@@ -59,7 +59,7 @@ pub use network::visitors::stands_for;
 pub use origin::HomeFile;
 pub use pod::{Aspect, Guess, handle_signal, is_handler_assumed, stand_in_images};
 pub use refusal::typed::is_complaint;
-pub use remedy::{Change, Remedy, RemedyExt};
+pub use remedy::{Change, Remedy};
 pub use root::{Culprit, Root};
 pub use subject::{Subject, SubjectError};
 pub use survey::{call_of_command, has_failed_since, last_failure, unwell};

@@ -143,23 +143,14 @@ impl Remedy {
         self.proof = Some(script);
         self
     }
-}
 
-/// The methods of [`Remedy`] that the app uses and the library does not export.
-pub trait RemedyExt {
     /// The same change in the learner's manifest, if the object has one. A trial then makes this.
-    fn edit(&self) -> Option<&FileEdit>;
-
-    /// The same change as a strategic merge patch that names its object, if it changes only fields.
-    fn patch(&self, cluster: &Cluster) -> Option<Value>;
-}
-
-impl RemedyExt for Remedy {
-    fn edit(&self) -> Option<&FileEdit> {
+    pub fn edit(&self) -> Option<&FileEdit> {
         self.edit.as_deref()
     }
 
-    fn patch(&self, cluster: &Cluster) -> Option<Value> {
+    /// The same change as a strategic merge patch that names its object, if it changes only fields.
+    pub fn patch(&self, cluster: &Cluster) -> Option<Value> {
         self.setting.as_ref().filter(|_| self.change.is_some())?.patch(cluster)
     }
 }

@@ -13,7 +13,7 @@ use podlab_network::Load;
 use super::examine::examine;
 use super::lookup::{read, workload_of};
 use super::network::visitors;
-use super::remedy::{Change, Remedy, RemedyExt};
+use super::remedy::{Change, Remedy};
 use super::subject::Subject;
 use super::{Health, Link, diagnose};
 

@@ -8,7 +8,6 @@ use podlab_engine::SortedSet;
 use podlab_kubectl::workspace::{self, Reading};
 use podlab_model::limits::BUNDLE_BYTES;
 use podlab_scenario::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
-use podlab_scenario::links;
 use podlab_scenario::own_files::Files;
 use podlab_scenario::own_files::gitignore::{self, Rules};
 use podlab_scenario::walk::{self, Listing, Walk};
@@ -86,7 +85,7 @@ impl Reader<'_> {
                 continue;
             }
 
-            self.manifests.unreadable.extend(links::broken_manifests(folder, &parent));
+            self.manifests.unreadable.extend(folder.broken_manifests(&parent));
             if has(gitignore::FILE) {
                 rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
             }

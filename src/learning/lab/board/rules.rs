@@ -5,7 +5,6 @@ use podlab_engine::SimDuration;
 use podlab_explain::diagnosis::Message;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity};
 use podlab_scenario::Scenario;
-use podlab_scenario::format::ScenarioSpec;
 use serde_json::Value;
 
 use crate::recorder::{is_rolled_out, trouble_in};
@@ -105,7 +104,7 @@ fn amount(value: &Value) -> Option<i64> {
 }
 
 fn written(scenario: &Scenario) -> impl Iterator<Item = (ObjectKey, &Value)> {
-    ScenarioSpec::of(scenario).manifests.iter().filter_map(|object| {
+    scenario.spec().manifests.iter().filter_map(|object| {
         let metadata = &object["metadata"];
         let kind = Kind::all().find(|kind| object["kind"] == kind.name())?;
         let namespace = metadata["namespace"].as_str().unwrap_or("default");

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_engine::Sort;
 use podlab_scenario::failure::Cost;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::variant::{self, Variant};
 
 use super::scale::CLEAR_LOSS;
@@ -90,7 +89,7 @@ impl Variants {
             has_combined: false,
         };
 
-        for variant in &ScenarioSpec::of(&played.scenario).variants {
+        for variant in &played.scenario.spec().variants {
             variants.add(variant.clone(), false);
         }
         for variant in suggested {

@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_explain::diagnosis::{Change, Message, RemedyExt};
-use podlab_scenario::format::{Expectation, ScenarioSpec};
+use podlab_explain::diagnosis::{Change, Message};
+use podlab_scenario::format::Expectation;
 use podlab_scenario::player::Player;
 use podlab_scenario::schedule::Schedule;
 use podlab_scenario::variant::Variant;
@@ -104,7 +104,7 @@ impl Programme {
     /// `cluster` is that of the lesson's arrival.
     #[must_use]
     pub fn of(lesson: &Lesson, cluster: &Cluster) -> Self {
-        let duration = ScenarioSpec::of(lesson.scenario()).duration;
+        let duration = lesson.scenario().spec().duration;
         Self::of_lesson(
             lesson,
             cluster,
@@ -115,8 +115,8 @@ impl Programme {
     pub(crate) fn of_lesson(lesson: &Lesson, cluster: &Cluster, length: Length) -> Self {
         let mut programme = Self {
             started_at: lesson.arrived_at(),
-            warnings: model::warnings_at_start(ScenarioSpec::of(lesson.scenario()), cluster),
-            expected: ScenarioSpec::of(lesson.scenario()).expect,
+            warnings: model::warnings_at_start(lesson.scenario().spec(), cluster),
+            expected: lesson.scenario().spec().expect,
             ..Self::new(lesson.scenario(), &Played::in_lesson(lesson, cluster), length)
         };
         if !programme.items.is_empty() {
@@ -374,7 +374,7 @@ impl Programme {
         let Played { schedule, cluster, lesson } = *played;
         let Self { recorder, acts, started_at, model, scenario, .. } = self;
         Stage {
-            spec: ScenarioSpec::of(scenario),
+            spec: scenario.spec(),
             schedule,
             lesson,
             cluster,

@@ -124,7 +124,8 @@ fn a_text_is_a_markdown_file_or_a_section_of_one() {
 fn the_text_stands_alone_and_is_the_same_however_the_files_were_saved() {
     let spec = "manifests: [k8s, chart]\n  files: [k8s]\n  debrief: story.md";
     let scenario = open(spec, &[]).unwrap();
-    assert_eq!(load("alone.yaml", &scenario.text).unwrap().spec(), scenario.spec());
+    let alone = load("alone.yaml", &scenario.text).unwrap();
+    assert_eq!(format!("{:?}", alone.spec()), format!("{:?}", scenario.spec()));
 
     let lesson = lesson(spec);
     let on_windows =

@@ -69,7 +69,7 @@ fn unused_failures(folder: &Folder, course: &Course, lessons: &[Arc<Scenario>]) 
     let written = course.failures.iter().zip(file.root.items(Shared::Failures.list()));
     let unused = written.filter(|(failure, part)| {
         let of_cards = course.cards.iter().filter_map(|it| it["setup"]["failures"].as_array());
-        !lessons.iter().any(|lesson| lesson.format.failures.contains(failure))
+        !lessons.iter().any(|lesson| lesson.spec().failures.contains(failure))
             && !of_cards.flatten().any(|taken| *taken == part.value)
     });
     let warnings = unused.map(|(failure, part)| {

@@ -162,7 +162,6 @@ impl Course {
 mod tests {
     use super::*;
     use crate::catalog;
-    use crate::format::ScenarioSpec;
 
     #[test]
     fn the_course_has_every_lesson_once() {
@@ -180,7 +179,7 @@ mod tests {
         let course = Course::get();
         let mut taught: Vec<&str> = Vec::new();
         for lesson in catalog::all().unwrap() {
-            for name in &ScenarioSpec::of(&lesson).teaches {
+            for name in &lesson.spec().teaches {
                 let concept = course.concept(name).unwrap();
                 assert!(!taught.contains(&name.as_str()), "{name}");
                 assert!(concept.needs.iter().all(|need| taught.contains(&need.as_str())), "{name}");

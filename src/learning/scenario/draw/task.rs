@@ -6,9 +6,9 @@ use serde_json::{Map, Value, json};
 use podlab_engine::SimDuration;
 
 use super::topic;
+use crate::format::Duration;
 use crate::host::OWN_FIELDS;
 use crate::incident::Release;
-use crate::spec::Duration;
 use crate::text::{Language, Text};
 use crate::typed_solution::typed;
 

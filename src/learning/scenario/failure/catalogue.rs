@@ -36,7 +36,7 @@ pub fn built_in() -> &'static [Failure] {
 /// By group. The scenario's own come first in theirs, and replace podlab's of the same name.
 #[must_use]
 pub fn all(scenario: &Scenario) -> Vec<&Failure> {
-    let own = &scenario.format.failures;
+    let own = &scenario.spec().failures;
     let others = built_in().iter().filter(|it| own.iter().all(|own| own.name != it.name));
 
     let mut failures: Vec<&Failure> = own.iter().chain(others).collect();

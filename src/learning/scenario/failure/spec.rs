@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::need::Need;
-use crate::spec::Duration;
+use crate::format::Duration;
 use crate::text::Text;
 
 /// Something that can be made to go wrong. Its texts and changes may have variables, such as

@@ -140,7 +140,7 @@ pub(crate) fn refuse_mistakes(document: &Value, origins: &Origins) -> Result<(),
     Ok(())
 }
 
-/// Decodes a check for a field of a released type, which holds an expression.
+/// Decodes a check for a field that holds an expression.
 pub(super) fn as_expression<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<String, D::Error> {

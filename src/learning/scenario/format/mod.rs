@@ -2,7 +2,7 @@
 //! comments as descriptions.
 //!
 //! A new field is one line in one of these structs. The loader, the schema and the lint's list of
-//! known fields all follow from them, and code reads the field from [`ScenarioSpec::of`].
+//! known fields all follow from them.
 
 mod amount;
 pub(crate) mod check;
@@ -32,7 +32,6 @@ use super::assumptions::Correction;
 use super::experiment::Defaults;
 use super::pages::Pages;
 use super::paper::Vary;
-use super::scenario::Scenario;
 use super::size::SmallSize;
 use super::snapshot::Snapshot;
 use super::staging::Staging;
@@ -43,8 +42,9 @@ pub use check::Check;
 pub use condition::Condition;
 pub use goal::{Goal, GoalPart, met_text};
 pub use image::Image;
-pub use question::{Choice, Predict, RightOption};
-pub(crate) use question::{check_answers, number_answer_commands};
+pub(crate) use question::RightOption;
+pub use question::{Choice, Predict};
+pub(crate) use question::{number_answer_commands, resolve_answers};
 pub use step_solutions::WAIT_FOR_STEP;
 pub(crate) use step_solutions::complete_steps;
 pub use time::{Duration, Offset};
@@ -203,15 +203,6 @@ pub struct ScenarioSpec {
     /// If it has no steps: what it leaves to podlab that takes a running cluster to work out.
     #[serde(skip)]
     pub(crate) defaults: Option<Defaults>,
-}
-
-impl ScenarioSpec {
-    /// All that the file of a scenario says, and once a run has opened, what a program has edited. For
-    /// the scenario of a host, that is the whole exam.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> &Self {
-        &scenario.format
-    }
 }
 
 /// A client that sends HTTP requests at a rate.
@@ -400,11 +391,11 @@ pub struct WrongAnswer {
     pub because: Text,
 }
 
-pub(crate) fn default_minutes() -> u32 {
+fn default_minutes() -> u32 {
     5
 }
 
-pub(crate) fn default_settle() -> Duration {
+fn default_settle() -> Duration {
     Duration(podlab_engine::SimDuration::from_secs(30))
 }
 

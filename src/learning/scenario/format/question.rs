@@ -22,7 +22,11 @@ pub struct Predict {
     /// What can be answered.
     pub options: Vec<Choice>,
     /// The text of the right option, or its number counted from 0.
-    pub answer: RightOption,
+    #[serde(rename = "answer")]
+    pub(crate) written_answer: RightOption,
+    /// The index of the right option, which the loader looks up.
+    #[serde(skip)]
+    pub answer: usize,
     /// Why that is right.
     #[serde(default)]
     pub because: Text,
@@ -61,21 +65,12 @@ struct TranslatedChoice {
 
 #[derive(Clone, Debug, JsonSchema)]
 #[schemars(untagged, inline)]
-pub enum RightOption {
+pub(crate) enum RightOption {
     Text(String),
     Index(usize),
 }
 
 impl Predict {
-    /// `None` if the answer is a text that no option has.
-    #[must_use]
-    pub fn right_index(&self) -> Option<usize> {
-        match &self.answer {
-            RightOption::Text(text) => self.index_of(text),
-            RightOption::Index(index) => Some(*index),
-        }
-    }
-
     pub(crate) fn index_of(&self, text: &str) -> Option<usize> {
         self.options.iter().position(|option| option.texts().contains(&text))
     }
@@ -129,26 +124,31 @@ impl Visitor<'_> for RightOptionVisitor {
     }
 }
 
-/// Refuses the first answer that is none of the options of its question.
-pub(crate) fn check_answers(spec: &ScenarioSpec) -> Result<(), Flaw> {
-    for (index, step) in spec.steps.iter().enumerate() {
-        if let Some(question) = &step.predict
-            && let RightOption::Text(answer) = &question.answer
-            && question.right_index().is_none()
-        {
-            let texts = question.options.iter().flat_map(Choice::texts);
-            let hint = match suggest::closest(answer, texts) {
-                Some(close) => format!("did you mean \"{close}\"?"),
-                None => "copy the text of the right option".to_owned(),
-            };
-            return Err(Flaw {
-                pointer: format!("/spec/steps/{index}/predict/answer"),
-                message: format!("\"{answer}\" is not one of the options"),
-                hint: Some(hint),
-            });
-        }
+/// Looks up the answer of each question, and refuses the first that is none of its options.
+pub(crate) fn resolve_answers(spec: &mut ScenarioSpec) -> Result<(), Flaw> {
+    for (index, step) in spec.steps.iter_mut().enumerate() {
+        let Some(question) = &mut step.predict else { continue };
+        question.answer = match &question.written_answer {
+            RightOption::Index(option) => *option,
+            RightOption::Text(answer) => {
+                question.index_of(answer).ok_or_else(|| unknown_answer(index, question, answer))?
+            }
+        };
     }
     Ok(())
+}
+
+fn unknown_answer(step: usize, question: &Predict, answer: &str) -> Flaw {
+    let texts = question.options.iter().flat_map(Choice::texts);
+    let hint = match suggest::closest(answer, texts) {
+        Some(close) => format!("did you mean \"{close}\"?"),
+        None => "copy the text of the right option".to_owned(),
+    };
+    Flaw {
+        pointer: format!("/spec/steps/{step}/predict/answer"),
+        message: format!("\"{answer}\" is not one of the options"),
+        hint: Some(hint),
+    }
 }
 
 /// Replaces `answer TEXT` in solutions and wrong answers by `answer NUMBER`.

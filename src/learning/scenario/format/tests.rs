@@ -51,10 +51,10 @@ fn an_option_is_read_in_each_of_its_forms() {
     let spec = format!("steps: [{{say: A, predict: {{ask: Q, options: {options}, answer: c}}}}]");
     let scenario = load("a.yaml", &lesson(&spec)).unwrap();
 
-    let question = ScenarioSpec::of(&scenario).steps[0].predict.as_ref().unwrap();
+    let question = scenario.spec().steps[0].predict.as_ref().unwrap();
     let texts = question.options.iter().flat_map(|option| [&option.say, &option.reply]);
     assert_eq!(String::from_iter(texts.map(|text| text.get(Language::English))), "abcdDeE");
-    assert_eq!(question.right_index(), Some(2));
+    assert_eq!(question.answer, 2);
 }
 
 #[test]

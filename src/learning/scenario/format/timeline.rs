@@ -2,7 +2,7 @@
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, de};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use podlab_cluster::{Fault, NodePool};
 use podlab_engine::SimDuration;
@@ -65,6 +65,13 @@ pub struct TimelineEntry {
     /// In an experiment: what has to be true at this time.
     #[serde(default)]
     pub check: Option<Check>,
+}
+
+impl TimelineEntry {
+    /// The fault, the manifests and the commands of each entry, to search them for names.
+    pub(crate) fn changes(timeline: &[Self]) -> Value {
+        timeline.iter().map(|entry| json!([entry.fault, entry.apply, entry.run])).collect()
+    }
 }
 
 #[derive(Clone, Debug, JsonSchema)]

@@ -10,8 +10,8 @@ use podlab_cluster::Cluster;
 use super::expression::Expression;
 use super::resolver::Resolver;
 use super::scripts::SCRIPT_TIME_MAX;
+use crate::format::Goal;
 use crate::lesson::Lesson;
-use crate::spec::Goal;
 
 /// The binary operators of CEL, the weakest first.
 pub(super) const OPERATORS: [&[&str]; 4] =

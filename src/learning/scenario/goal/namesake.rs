@@ -7,6 +7,7 @@ use super::doubt::Doubt;
 use super::field::WORKLOADS;
 use super::target::Target;
 use crate::Scenario;
+use crate::format::TimelineEntry;
 
 /// Kubernetes creates these by itself, with the name of another object or a common word as a name.
 const INCIDENTAL_KINDS: [&str; 7] = [
@@ -67,7 +68,8 @@ fn sources(scenario: &Scenario) -> Value {
     let spec = scenario.spec();
     let scripts = spec.solutions.iter().map(|solution| &solution.run);
     let scripts = Vec::from_iter(scripts.chain(spec.wrong.iter().map(|wrong| &wrong.run)));
-    json!([spec.manifests, spec.snapshot, spec.files, spec.timeline, scenario.setups(), scripts])
+    let timeline = TimelineEntry::changes(&spec.timeline);
+    json!([spec.manifests, spec.snapshot, spec.files, timeline, scenario.setups(), scripts])
 }
 
 fn mentions(source: &Value, name: &str) -> bool {

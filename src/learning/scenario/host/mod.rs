@@ -17,9 +17,9 @@ pub use running::RunningHost;
 pub(crate) use visit::Hosts;
 
 use crate::assessment::AssessmentKind;
+pub use crate::format::Host;
+use crate::format::{ScenarioSpec, Step};
 use crate::lint::is_valid_name;
-pub use crate::spec::Host;
-use crate::spec::{ScenarioSpec, Step};
 
 /// The fields of a scenario that a host has for itself.
 pub(crate) const OWN_FIELDS: [&str; 5] = ["cluster", "manifests", "files", "load", "timeline"];

@@ -104,7 +104,7 @@ impl Application {
 
         let setup = json!({
             "cluster": spec.cluster,
-            "images": spec.images,
+            "images": Vec::from_iter(spec.images.iter().map(|image| &image.spec)),
             "behaviours": spec.behaviours,
             "manifests": others,
         });

@@ -10,7 +10,6 @@ use podlab_model::limits::FOLDER_ENTRIES;
 use super::INDEX;
 use super::index::{line_of, read_json};
 use crate::folder::{EntryKind, Folder, FolderError, FolderProblem, join, normalize};
-use crate::links;
 use crate::lint::{Finding, Severity};
 
 const STRUCTURE: &str = "structure.json";
@@ -79,12 +78,12 @@ impl<'f> Search<'f> {
 
     /// Returns whether the subfolder is to be searched by this path.
     fn claim(&mut self, path: &str) -> bool {
-        if self.linked_folders == LinkedFolders::Skipped && links::is_link(self.folder, path) {
+        if self.linked_folders == LinkedFolders::Skipped && self.folder.is_link(path) {
             self.has_skipped_link = true;
             return false;
         }
 
-        let Some(real) = links::real_path(self.folder, path) else { return true };
+        let Some(real) = self.folder.real_path(path) else { return true };
         self.paths.entry(real).or_insert_with(|| path.to_owned()) == path
     }
 

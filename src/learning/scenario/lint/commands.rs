@@ -52,7 +52,7 @@ impl Lint<'_> {
         // A solution that is not written is made of those of the steps.
         let is_written = scenario.written("/spec/solutions/0").span().is_some();
         let has_own =
-            is_written || scenario.format.steps.iter().all(|step| step.solution.is_empty());
+            is_written || scenario.spec().steps.iter().all(|step| step.solution.is_empty());
         for (index, solution) in spec.solutions.iter().enumerate().filter(|_| has_own) {
             self.script(&format!("/spec/solutions/{index}"), &solution.run);
         }
@@ -93,7 +93,7 @@ impl Lint<'_> {
 
     fn commands_of_steps(&mut self) {
         let mut lines = Vec::new();
-        for (index, step) in self.scenario.format.steps.iter().enumerate() {
+        for (index, step) in self.scenario.spec().steps.iter().enumerate() {
             for (field, entries) in [("setup", &step.setup), ("solution", &step.solution)] {
                 // The text of an option is no command before the loader has numbered it.
                 let entries =

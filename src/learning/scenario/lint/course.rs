@@ -5,7 +5,6 @@ use podlab_model::suggest;
 
 use super::{Finding, Lint};
 use crate::course::Course;
-use crate::format::ScenarioSpec;
 use crate::markdown::{Document, Kind, prose};
 use crate::recovery::Gaps;
 use crate::scenario::Scenario;
@@ -55,9 +54,10 @@ pub(crate) fn lint_in_course(course: &Course, lessons: &[Placed<'_>]) -> Vec<Fin
     let mut findings = Vec::new();
     for (index, placed) in lessons.iter().enumerate() {
         let is_behind = |at: usize| at <= index && (placed.is_extra || !lessons[at].is_extra);
-        let taught = lessons.iter().enumerate().flat_map(|(at, it)| {
-            ScenarioSpec::of(it.lesson).teaches.iter().map(move |concept| (concept, at))
-        });
+        let taught = lessons
+            .iter()
+            .enumerate()
+            .flat_map(|(at, it)| it.lesson.spec().teaches.iter().map(move |concept| (concept, at)));
         let (known, mut unknown): (Vec<_>, Vec<_>) = taught.partition(|(_, at)| is_behind(*at));
         unknown.retain(|(concept, _)| known.iter().all(|(it, _)| it != concept));
 
@@ -66,7 +66,7 @@ pub(crate) fn lint_in_course(course: &Course, lessons: &[Placed<'_>]) -> Vec<Fin
         lint.texts();
         lint.findings.clear();
 
-        for (number, need) in ScenarioSpec::of(placed.lesson).needs.iter().enumerate() {
+        for (number, need) in placed.lesson.spec().needs.iter().enumerate() {
             let message = match unknown.iter().find(|(concept, _)| *concept == need) {
                 Some((_, at)) => format!("which {} teaches later", lessons[*at].lesson.name()),
                 None if known.iter().any(|(concept, _)| *concept == need) => continue,
@@ -93,7 +93,7 @@ pub(crate) fn lint_in_course(course: &Course, lessons: &[Placed<'_>]) -> Vec<Fin
 pub fn misspelt_needs(lesson: &Scenario) -> Vec<Finding> {
     let gaps = Gaps::default();
     let mut lint = Lint::new(lesson, &gaps);
-    for (number, need) in ScenarioSpec::of(lesson).needs.iter().enumerate() {
+    for (number, need) in lesson.spec().needs.iter().enumerate() {
         if let Some(meant) = meant_concept(Course::get(), need) {
             let message = format!("podlab's course has no concept \"{need}\"");
             lint.warning(

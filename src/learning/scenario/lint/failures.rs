@@ -9,7 +9,7 @@ use crate::script::{ScriptReader, outline_of};
 
 impl Lint<'_> {
     pub(super) fn failures(&mut self) {
-        let failures = &self.scenario.format.failures;
+        let failures = &self.scenario.spec().failures;
         for (index, failure) in failures.iter().enumerate() {
             let at = format!("/spec/failures/{index}");
             if !is_valid_name(&failure.name) {

@@ -38,6 +38,19 @@ impl Finding {
         matches!(list, "spec" | "spec.steps" | "spec.solutions" | "spec.wrong")
     }
 
+    #[cfg(test)]
+    pub(crate) fn is_about_translations(&self) -> bool {
+        self.message.starts_with(MISSING_TRANSLATIONS)
+    }
+
+    /// Whether it only says that a part is not written yet.
+    #[cfg(test)]
+    pub(crate) fn is_about_unwritten_part(&self) -> bool {
+        self.is_about_translations()
+            || self.message.starts_with(NO_PARTS)
+            || self.is_about_outline()
+    }
+
     /// About a line of a file that is no scenario itself.
     pub(crate) fn in_file(severity: Severity, file: &str, line: usize, message: String) -> Self {
         let file = file.to_owned();

@@ -4,8 +4,9 @@
 use podlab_engine::SortedSet;
 use serde_json::json;
 
+use crate::format::Step;
+use crate::format::TimelineEntry;
 use crate::goal::{Demand, breakdown};
-use crate::spec::Step;
 use crate::text::Language;
 
 use super::Lint;
@@ -48,8 +49,8 @@ impl Lint<'_> {
         let spec = self.scenario.spec();
         let addons: Vec<_> = spec.cluster.addons.iter().map(|addon| addon.manifest()).collect();
         let machines = self.machines();
-        let start =
-            json!([spec.manifests, spec.files, spec.timeline, spec.cluster, addons, machines]);
+        let timeline = TimelineEntry::changes(&spec.timeline);
+        let start = json!([spec.manifests, spec.files, timeline, spec.cluster, addons, machines]);
 
         let mut told = Told(IMPLICIT_NAMES.to_owned());
         told.add(&start.to_string().replace("\\n", " "));
@@ -105,7 +106,8 @@ impl Told {
             self.add(goal.title.get(Language::English));
         }
         if let Some(question) = &step.predict {
-            for text in question.options.iter().chain([&question.ask, &question.because]) {
+            let options = question.options.iter().map(|option| &option.say);
+            for text in options.chain([&question.ask, &question.because]) {
                 self.add(text.get(Language::English));
             }
         }

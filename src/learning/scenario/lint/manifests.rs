@@ -11,10 +11,10 @@ use serde_json::Value;
 use super::Lint;
 use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
+use crate::format::ScenarioSpec;
 use crate::origins::SourceText;
 use crate::script::meant_among;
 use crate::secrets::SecretValues;
-use crate::spec::ScenarioSpec;
 
 /// Of the wrong values in one object, so many are reported.
 const ERRORS_MAX: usize = 50;

@@ -26,12 +26,12 @@ use podlab_model::yaml::Place;
 use super::assessment::AssessmentKind;
 use super::experiment::{is_stepless, is_to_solve};
 use super::folder::Folder;
+use super::format::Step;
 use super::language_tag::LanguageTag;
 use super::load;
 use super::origins::{Location, pointer_step};
 use super::recovery::{self, Gaps};
 use super::scenario::Scenario;
-use super::spec::Step;
 
 pub(crate) use commands::kubectl_typo;
 pub use finding::{Finding, Severity};
@@ -285,7 +285,7 @@ impl<'s> Lint<'s> {
             let hint = "use lower case letters, digits and '-'".to_owned();
             self.error("/metadata/name", format!("\"{name}\" is not a valid scenario name"), hint);
         }
-        for (key, value) in self.scenario.file.metadata.labels.clone() {
+        for (key, value) in self.scenario.metadata().labels.clone() {
             // In a JSON pointer, `~1` stands for a slash in a key.
             let pointer = format!("/metadata/labels/{}", key.replace('/', "~1"));
             if !LABELS.contains(&key.as_str()) && !key.contains('/') {
@@ -497,7 +497,7 @@ impl<'s> Lint<'s> {
 
     fn machines(&self) -> Vec<String> {
         let cluster = &self.scenario.spec().cluster;
-        let added = crate::new_nodes::all(&self.scenario.format).into_iter().map(|it| it.name);
+        let added = crate::new_nodes::all(self.scenario.spec()).into_iter().map(|it| it.name);
         cluster.control_plane_names().chain(cluster.worker_names()).chain(added).collect()
     }
 }

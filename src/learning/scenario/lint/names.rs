@@ -6,6 +6,7 @@ use podlab_model::suggest;
 use serde_json::json;
 
 use super::{Lint, finding};
+use crate::format::TimelineEntry;
 use crate::goal::Expression;
 
 /// Names and labels that Kubernetes, kubectl or helm make up.
@@ -21,13 +22,14 @@ impl Lint<'_> {
             spec.solutions.iter().map(|one| &one.run).chain(spec.wrong.iter().map(|one| &one.run));
         let addons: Vec<_> = spec.cluster.addons.iter().map(|addon| addon.manifest()).collect();
         let scripts: Vec<_> = scripts.collect();
+        let timeline = TimelineEntry::changes(&spec.timeline);
 
         // Objects also come from commands and files, so every word of those may be a name.
         let sources = json!([
             spec.manifests,
             spec.snapshot,
             spec.files,
-            spec.timeline,
+            timeline,
             self.scenario.setups(),
             spec.cluster,
             scripts,

@@ -7,7 +7,7 @@ use crate::text::Language;
 
 impl Lint<'_> {
     pub(super) fn numbered_answers(&mut self) {
-        let spec = &self.scenario.format;
+        let spec = self.scenario.spec();
         for (index, step) in spec.steps.iter().enumerate() {
             if let Some(question) = &step.predict {
                 self.number_of_question(&format!("/spec/steps/{index}/predict/answer"), question);
@@ -31,7 +31,7 @@ impl Lint<'_> {
     }
 
     fn number_of_question(&mut self, at: &str, question: &Predict) {
-        if let RightOption::Index(number) = question.answer
+        if let RightOption::Index(number) = question.written_answer
             && let Some(chosen) = question.options.get(number)
             && question.index_of(&number.to_string()).is_some_and(|meant| meant != number)
         {
@@ -48,9 +48,10 @@ impl Lint<'_> {
         let line = written.span().and_then(|span| written.source.text.get(span.value.bytes()));
         let number =
             line.and_then(|line| line.trim().strip_prefix("answer ")?.parse::<usize>().ok());
-        let Some((number, right)) = number.zip(question.right_index()) else { return };
+        let Some(number) = number else { return };
+        let right = question.answer;
 
-        let is_copied = match &question.answer {
+        let is_copied = match &question.written_answer {
             RightOption::Index(index) => *index == number,
             RightOption::Text(text) => *text == number.to_string(),
         };

@@ -14,8 +14,8 @@ use super::needs::{Need, Wanted, needs_of};
 use super::{Finding, Lint, Severity};
 use crate::borrowed_image::near_miss;
 use crate::bundle::has_extension;
+use crate::format::ScenarioSpec;
 use crate::origins::{Location, pointer_step};
-use crate::spec::ScenarioSpec;
 use crate::text::Language;
 
 /// What every cluster has.

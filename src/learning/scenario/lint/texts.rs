@@ -6,10 +6,9 @@ use podlab_engine::SortedSet;
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
 use crate::experiment::is_to_solve;
-use crate::format::ScenarioSpec;
+use crate::format::Hint;
 use crate::language_tag::{LanguageTag, translation};
 use crate::notes;
-use crate::spec::Hint;
 use crate::text::{Language, Text};
 
 use super::Lint;
@@ -35,7 +34,7 @@ impl Lint<'_> {
             self.warning("/spec", "there is no debrief", hint);
         }
 
-        for (index, entry) in ScenarioSpec::of(scenario).timeline.iter().enumerate() {
+        for (index, entry) in scenario.spec().timeline.iter().enumerate() {
             self.text(&format!("/spec/timeline/{index}/say"), &entry.say, false);
         }
         for (index, step) in spec.steps.iter().enumerate() {
@@ -45,12 +44,9 @@ impl Lint<'_> {
                 self.text(&format!("{at}/predict/ask"), &predict.ask, true);
                 self.text(&format!("{at}/predict/because"), &predict.because, false);
                 for (number, option) in predict.options.iter().enumerate() {
-                    self.text(&format!("{at}/predict/options/{number}"), option, true);
-                }
-                for (number, reply) in
-                    ScenarioSpec::of(scenario).options(index).iter().map(|it| &it.reply).enumerate()
-                {
-                    self.text(&format!("{at}/predict/options/{number}/reply"), reply, false);
+                    let at = format!("{at}/predict/options/{number}");
+                    self.text(&at, &option.say, true);
+                    self.text(&format!("{at}/reply"), &option.reply, false);
                 }
             }
             if let Some(goal) = &step.goal {

@@ -11,9 +11,9 @@ use crate::board;
 use crate::experiment::{is_experiment, is_stepless};
 use crate::failure::{self, Break, PlanError, Target};
 use crate::format::Expectation;
+use crate::format::TimelineEntry;
 use crate::schedule::{Deed, cues};
 use crate::script::Effect;
-use crate::spec::TimelineEntry;
 use crate::timeline::is_script;
 use crate::variant::{Strikes, Variant};
 
@@ -26,7 +26,7 @@ impl Lint<'_> {
             let hint = "add timeline: [{at: 10s, break: pending}]; a lesson has `steps` instead";
             self.warning("/spec", "nothing happens in this experiment", hint.to_owned());
         }
-        if self.gaps.is_empty() && !self.scenario.format.variants.is_empty() {
+        if self.gaps.is_empty() && !self.scenario.spec().variants.is_empty() {
             self.variants();
         }
     }
@@ -41,7 +41,7 @@ impl Lint<'_> {
         };
         let Ok(known) = errors(&Variant::default()) else { return };
 
-        let results = Vec::from_iter(self.scenario.format.variants.iter().map(errors));
+        let results = Vec::from_iter(self.scenario.spec().variants.iter().map(errors));
         for (index, result) in results.into_iter().enumerate() {
             let at = format!("/spec/variants/{index}");
             match result {
@@ -66,7 +66,7 @@ impl Lint<'_> {
                 self.wanted_failure(&at, &wanted, has_definitions);
             }
 
-            let expected = scenario.written_entry(index).and_then(|it| it.expect);
+            let expected = entry.expect;
             let pointer = format!("{at}/expect");
             if expected == Some(Expectation::default())
                 && !self.gaps.has_unknown_field(&pointer)
@@ -80,7 +80,7 @@ impl Lint<'_> {
             }
 
             let does_nothing = scenario.break_of(index).is_none()
-                && scenario.written_entry(index).is_none_or(|it| it.add_nodes.is_none())
+                && entry.add_nodes.is_none()
                 && entry.fault.is_none()
                 && entry.apply.is_empty()
                 && entry.run.is_empty();
@@ -111,7 +111,7 @@ impl Lint<'_> {
                 let mut words = line.strip_prefix("break ").unwrap_or_default().split_whitespace();
                 if let Some(name) = words.next().filter(|it| it.parse::<u32>().is_err()) {
                     let hint =
-                        format!("write the entry like {{at: {}, break: {name}}}", entry.at.0);
+                        format!("write the entry like {{at: {}, break: {name}}}", entry.at.span.0);
                     self.error(&format!("{at}/run/{number}"), "`break` is not a command", hint);
                 }
             }

@@ -15,7 +15,6 @@ use podlab_engine::SortedMap;
 use podlab_model::limits::{BUNDLE_BYTES, FOLDER_ENTRIES};
 
 use crate::folder::{self, EntryKind, Folder, FolderError, FolderProblem};
-use crate::links;
 use gitignore::Rules;
 
 pub use mirror::{Mirror, Update, is_removal, own_path};
@@ -73,7 +72,7 @@ pub fn read_with(folder: &Folder, inherited: Rules) -> Result<OwnFiles, FolderEr
             rules.add(&folder.bytes(&folder::join(&parent, gitignore::FILE))?);
         }
 
-        for broken in links::broken_manifests(folder, &parent) {
+        for broken in folder.broken_manifests(&parent) {
             let name = broken.path.rsplit('/').next().unwrap_or_default();
             if !rules.ignore(name, EntryKind::File) {
                 own.unreadable.push(broken);

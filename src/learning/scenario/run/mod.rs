@@ -116,7 +116,6 @@ impl Run {
     /// # Errors
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, RunError> {
-        let scenario = crate::scenario::with_edits(scenario);
         let cluster = settled(&scenario, seed)?;
         Ok(Self::begin(scenario, cluster))
     }

@@ -16,8 +16,8 @@ use super::outline::{self, Call, Outline, ends_name};
 use super::simple;
 use crate::command::{COMMANDS, Command, CommandError};
 use crate::fault_syntax;
+use crate::format::Step;
 use crate::scenario::Scenario;
-use crate::spec::Step;
 
 /// The programs of a new workstation.
 pub(super) static PROGRAMS: LazyLock<SortedSet<String>> = LazyLock::new(|| {
@@ -51,7 +51,7 @@ impl ScriptReader {
         let on_hosts = scenario.spec().steps.iter().filter_map(Step::host).map(|host| &host.files);
         let paths = on_hosts.chain([scenario.files()]).flat_map(|files| files.keys());
         let programs = paths.filter_map(|path| outline::installed_name(path));
-        let failures = scenario.format.failures.iter().map(|it| it.name.clone()).collect();
+        let failures = scenario.spec().failures.iter().map(|it| it.name.clone()).collect();
         Self { commands: programs.collect(), failures, ..Self::default() }
     }
 

@@ -3,7 +3,6 @@
 //! An answer is a function of the lesson's state, so a replay makes it again. It never depends on a
 //! text or on the right option, which a seat of a class gets only later.
 
-pub mod compat;
 mod fault;
 
 use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;

@@ -7,7 +7,6 @@ mod teachers_part;
 use podlab_engine::SimDuration;
 use podlab_scenario::class_exam::lacks_answers;
 use podlab_scenario::experiment::{is_only_read, is_stepless, is_watched};
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::teaching::{self};
 use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
 use serde::{Deserialize, Serialize};
@@ -91,26 +90,38 @@ impl QuestionGrade {
 pub struct GoalGrade {
     /// From 1.
     pub step: usize,
+    /// The goal's title.
     pub title: String,
+    /// Whether the goal was reached.
     pub result: GoalResult,
+    /// When it was reached, in simulated seconds since the start.
     pub reached_seconds: Option<u64>,
+    /// How many hints the learner read.
     pub hints: usize,
+    /// How many questions these steps ask.
     pub questions: usize,
+    /// How many of them the learner answered correctly.
     pub questions_right: usize,
+    /// The names of the wrong answers that were detected.
     pub wrong_answers: Vec<String>,
+    /// The commands that the learner ran in these steps.
     pub commands: Vec<String>,
 }
 
+/// Whether a goal was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum GoalResult {
+    /// The replay reached it.
     Reached,
+    /// The replay did not reach it.
     NotReached,
     /// Not reached in a replay that has left the recorded history.
     Unknown,
 }
 
 impl GoalResult {
+    /// As in JSON: `reached`, `not-reached` or `unknown`.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -202,13 +213,13 @@ impl Grade {
             diverged_after_seconds: seconds,
             notes: notes.concat(),
             details: Some(Details {
-                title: ScenarioSpec::of(session.scenario()).title.get(language).to_owned(),
+                title: session.scenario().spec().title.get(language).to_owned(),
                 pass_mark: lesson.assessment().map(|assessment| assessment.pass_mark),
                 questions,
                 teachers_steps: teachers.steps,
                 teachers_wrong_answers,
                 recorded,
-                concepts: ScenarioSpec::of(session.scenario()).concepts().to_vec(),
+                concepts: session.scenario().spec().concepts().to_vec(),
             }),
             ..Self::default()
         })
@@ -339,7 +350,7 @@ fn add_hints_and_questions(
     share: &TeachersShare,
     questions: &[QuestionGrade],
 ) {
-    for (index, step) in ScenarioSpec::of(lesson.scenario()).steps.iter().enumerate() {
+    for (index, step) in lesson.scenario().spec().steps.iter().enumerate() {
         let Some(goal) = goal_of_step(goals, index) else { return };
         // A rewind removes hints from the inputs; the class's server remembers them.
         let handed_out = class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len());

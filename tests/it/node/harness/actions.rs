@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use podlab::client::{ExecOptions, LogOptions};
-use podlab::engine::{Agenda, CauseId, SimDuration};
-use podlab::kubelet::{Kubelet, KubeletConfig, NodeNetwork, StreamId};
-use podlab::machine::fs::{File, Node};
-use podlab::model::{Kind, Object, ObjectKey, Pod, core, time};
+use podlab_client::{ExecOptions, LogOptions};
+use podlab_engine::{Agenda, CauseId, SimDuration};
+use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork, StreamId};
+use podlab_machine::fs::{File, Node};
+use podlab_model::{Kind, Object, ObjectKey, Pod, core, time};
 use serde_json::Value;
 
 use super::World;

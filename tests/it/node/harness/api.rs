@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use podlab::client::{
+use podlab_client::{
     Body, CallId, Incoming, List, Outcome, Payload, Reason, Request, Response, Status, Subresource,
     Verb, WatchEventKind,
 };
-use podlab::engine::CauseId;
-use podlab::model::core::{ContainerStatus, Event, NodeSpec};
-use podlab::model::{Object, ObjectKey, Pod};
+use podlab_engine::CauseId;
+use podlab_model::core::{ContainerStatus, Event, NodeSpec};
+use podlab_model::{Object, ObjectKey, Pod};
 
 use super::{ROUND_TRIP, Scheduled, World};
 

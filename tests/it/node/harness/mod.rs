@@ -6,14 +6,14 @@ mod api;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::client::{
+use podlab_client::{
     CallId, Ctx, Effect, EffectBuffer, Identity, Incoming, User, WatchEvent, WatchEventKind,
 };
-use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
-use podlab::kubelet::{Host, Kubelet, KubeletConfig, KubeletConfiguration};
-use podlab::machine::{Catalogue, Machine, MachineConfig};
-use podlab::model::{Kind, Meta, Object, ObjectKey, yaml};
-use podlab::storage::VolumeBackend;
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
+use podlab_kubelet::{Host, Kubelet, KubeletConfig, KubeletConfiguration};
+use podlab_machine::{Catalogue, Machine, MachineConfig};
+use podlab_model::{Kind, Meta, Object, ObjectKey, yaml};
+use podlab_storage::VolumeBackend;
 
 /// A round trip to the API.
 const ROUND_TRIP: SimDuration = SimDuration::from_millis(5);
@@ -56,7 +56,7 @@ impl World {
         let mut config = KubeletConfig::new("node-1", [192, 168, 56, 11].into());
         if let Some(document) = yaml::read("config.yaml", configuration).unwrap().pop() {
             let configuration: KubeletConfiguration =
-                podlab::model::from_value(document.value).unwrap();
+                podlab_model::from_value(document.value).unwrap();
             config.settings = Arc::new(configuration.settings().unwrap());
         }
         let mut machine =

@@ -13,7 +13,7 @@ use podlab_model::Kind;
 use crate::commands::manual::{self, FlagHelp};
 use crate::commands::{self, CommandSpec};
 use crate::failure::Failure;
-use crate::flags::{Args, Flags, ValueKind};
+use crate::flags::{self, Args, ValueKind};
 use crate::kubeconfig::document::Section;
 use crate::session::Session;
 
@@ -137,7 +137,7 @@ fn candidates(
         before.last().filter(|word| flags.iter().any(|flag| flag.spec.takes_word_after(word)));
     let complete = &before[..before.len() - usize::from(open_flag.is_some())];
     let specs: Vec<_> = flags.iter().map(|flag| flag.spec).collect();
-    let parsed = Flags::from_words("", &specs, complete)?;
+    let parsed = flags::parse("", &specs, complete)?;
 
     // Commands and flags are completed even without a usable kubeconfig.
     let own = command.map(|(command, _)| command.own_flags()).unwrap_or_default();

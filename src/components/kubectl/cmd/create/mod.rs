@@ -39,7 +39,7 @@ pub(crate) use job::{CronJobFlags, JobFlags, cron_job, job};
 pub(crate) use namespace::namespace;
 pub(crate) use pod_disruption_budget::{BudgetFlags, budget};
 pub(crate) use priority_class::{PriorityClassFlags, priority_class};
-pub use quota::parse_resource_list;
+pub(crate) use quota::parse_resource_list;
 pub(crate) use quota::{QuotaFlags, quota};
 pub(crate) use rbac::{
     ClusterRoleBindingFlags, ClusterRoleFlags, RoleBindingFlags, RoleFlags, cluster_role,

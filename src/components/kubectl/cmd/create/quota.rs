@@ -48,7 +48,7 @@ pub(crate) fn quota(session: &mut Session<'_>, flags: &QuotaFlags) -> Result<(),
 ///
 /// # Errors
 /// For invalid syntax or quantities.
-pub fn parse_resource_list(text: &str) -> Result<Map<String, Value>, Failure> {
+pub(crate) fn parse_resource_list(text: &str) -> Result<Map<String, Value>, Failure> {
     let mut amounts = Map::new();
     for statement in text.split(',').filter(|_| !text.is_empty()) {
         let Some((resource, amount)) =

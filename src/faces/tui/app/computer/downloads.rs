@@ -1,6 +1,5 @@
 //! Asks the learner whether a file of the internet may be downloaded, and hands it to the simulation.
 
-use podlab_app::locale::LocaleExt;
 use podlab_app::state::notification::Notification;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::catalog::is_own_sandbox;

@@ -1,6 +1,6 @@
 //! Brings the learner's own files to the workstation, and takes them back with `save`.
 
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_app::outgoing::{Consent, FileCheck, HomeFile, OutgoingFile, SaveFolder};
 use podlab_app::state::notification::Notification;
 use podlab_app::state::terminals::Terminals;

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use podlab_app::lab::draft;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::web::command::{Button, Command, EditorAction};
 use podlab_app::web::editor::{self, Editor, Problem, Usage};
 use podlab_engine::SimDuration;

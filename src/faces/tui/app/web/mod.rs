@@ -29,7 +29,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use podlab_app::class::desk::Desk;
-use podlab_app::locale::LocaleExt;
 use podlab_app::pane::home::catalogue::Catalogue;
 use podlab_app::pane::trace::digest::Digest;
 use podlab_app::pane::trace::origin::Origins;

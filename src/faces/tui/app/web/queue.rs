@@ -4,7 +4,7 @@
 
 use std::collections::VecDeque;
 
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::command_line;
 use podlab_app::state::terminals::Terminals;
 use podlab_terminal::Terminal;

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use podlab_app::guidance::{assessment, suggestion};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::terminals::{self, Terminals};
 use podlab_app::symbols::Meaning;
 use podlab_app::web::command::{Button, Command};
@@ -17,7 +17,7 @@ use podlab_terminal::{Line, Terminal};
 
 use crate::app::ui::Ui;
 use crate::cells;
-use crate::compat::transcript;
+use crate::screen::prompt::stored_commands;
 use crate::screen::{panes, prompt};
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
@@ -132,7 +132,7 @@ impl Shell {
 
 fn earlier(context: &ScreenContext<'_>) -> Vec<Vec<Run>> {
     let columns = context.preferences().page.map_or(0, |page| page.shell.columns);
-    let lines = transcript::Transcript::of(context, columns.into()).lines.into_iter();
+    let lines = stored_commands::lines(context, columns.into()).into_iter();
     lines
         .map(|line| line.spans.into_iter().map(|it| cells::run(it.content, it.style)).collect())
         .collect()

@@ -10,7 +10,7 @@ use podlab_app::locale::minutes_and_seconds;
 use podlab_app::pane::trace::digest::Digest;
 use podlab_app::pane::trace::origin::{Author, Origins};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::web::buttons::press;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_engine::{SimTime, Sort, SortedSet};

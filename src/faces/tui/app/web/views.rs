@@ -15,7 +15,6 @@ use podlab_app::picture::figure::Figure;
 use podlab_app::picture::scene;
 use podlab_app::picture::spot::Spot;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_app::web::content::{Cell, Content, Dialog, View};
 use podlab_app::web::markup::{Document, Node};

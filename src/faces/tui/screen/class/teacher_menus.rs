@@ -7,7 +7,7 @@ use podlab_app::class::programme;
 use podlab_app::class::room_answers::fault_name;
 use podlab_app::class::teacher::Teacher;
 use podlab_app::lab::words;
-use podlab_app::locale::{Locale, LocaleExt};
+use podlab_app::locale::Locale;
 use podlab_classroom::blackboard::{HasBlackboard, Post};
 use podlab_classroom::course;
 use podlab_classroom::failures::Deed;

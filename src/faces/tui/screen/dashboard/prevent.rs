@@ -8,7 +8,6 @@ use podlab_app::dashboard::prevent;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::tab::Tab;
 
 use crate::hit::HitAreas;

@@ -13,7 +13,7 @@ use podlab_app::pane::home::paths::{is_shown, paths};
 use podlab_app::pane::home::rows::{self, Row, Unfolded, scenario_name};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::course::{self, Heading};
-use podlab_app::state::lesson_list::{LessonList, LessonListExt};
+use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::scenario_folder::{FolderListing, ScenarioFile};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;

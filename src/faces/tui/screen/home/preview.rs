@@ -6,7 +6,6 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use podlab_app::picture::scene;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Motion;
 use podlab_app::state::preview::{Preview, Shown, Subject};
 use podlab_app::state::tour;

@@ -7,7 +7,6 @@ use ratatui::text::{Line, Span};
 use podlab_app::action::Action;
 use podlab_app::pane::home::review::{offer, reason, summary};
 use podlab_app::state::course::Mark;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_session::review::Due;

@@ -1,7 +1,6 @@
 //! The keys that do the same on every page of home.
 
 use podlab_app::action::Action;
-use podlab_app::state::lesson_list::LessonListExt;
 use podlab_scenario::catalog;
 
 use crate::screen::filter::Filter;

@@ -14,7 +14,7 @@ use podlab_app::lab::history_pane::{self, OnEnter};
 use podlab_app::lab::saving::Saved;
 use podlab_app::lab::state::LabCommand;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::web::content::Content;
 

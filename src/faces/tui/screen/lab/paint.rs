@@ -12,7 +12,6 @@ use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
 use podlab_app::lab::report::Sentence;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
-use podlab_app::topology_item::TopologyItemExt;
 
 use crate::hit::HitAreas;
 use crate::matrix::palette;

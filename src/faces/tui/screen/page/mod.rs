@@ -9,7 +9,6 @@ mod sheet;
 use podlab_app::action::Action;
 use podlab_app::guidance::ending::{self, NextLesson};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::reading::{Item, Look, PageCommand, Place, Reading};
 use podlab_scenario::pages::Pages;
 use podlab_scenario::{Lesson, LessonAction};

@@ -9,7 +9,7 @@ use ratatui::widgets::{Clear, Widget};
 use podlab_app::action::Action;
 use podlab_app::guidance::{suggestion, waits};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::command_line;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
@@ -125,7 +125,8 @@ pub(crate) fn tab_title(terminal: &Terminal) -> &str {
 
 /// What is said until the first command. Whoever has logged in to the host of a task knows the shell.
 pub(crate) fn welcome(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
-    let is_new = active.commands().next().is_none() && active.console.shown().is_empty();
+    let is_new = active.commands().next().is_none()
+        && active.stored_commands.started(&active.session).next().is_none();
     let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
     (is_new && active.view().host.is_none()).then(|| context.text(id))
 }

@@ -8,12 +8,13 @@ mod draw;
 mod keys;
 mod page;
 mod search;
+pub(crate) mod stored_commands;
 
 use podlab_app::action::Action;
 use podlab_app::guidance::{instruction, node_shell, suggestion};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::{ActiveSession, ActiveSessionExt};
+use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::reading::PageCommand;
 use podlab_app::state::terminals::Terminals;

@@ -8,14 +8,13 @@ use std::ops::Range;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::text;
 use podlab_engine::SimTime;
 use podlab_terminal::{self as emulator, Command, Terminal};
 
-use crate::compat::transcript::Transcript;
+use super::stored_commands;
 use crate::screen::why;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
@@ -138,7 +137,7 @@ impl Page {
         }
 
         if self.skipped == 0 && context.active.is_some_and(|active| active.tab() == 0) {
-            let earlier = Transcript::of(context, columns).lines;
+            let earlier = stored_commands::lines(context, columns);
             laid_out.push((None, earlier.into_iter().map(Row::Fitted).collect()));
         }
         for (line, rows) in laid_out.into_iter().rev() {

@@ -9,7 +9,7 @@ use podlab_app::keymap::{self, Entry};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
-use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_app::topology_item::TopologyItem;
 use podlab_app::web::command::{Button, Command, Key};
 use podlab_model::Kind;
 

@@ -8,11 +8,10 @@ use podlab_app::action::Action;
 use podlab_app::pane::selection::summary;
 use podlab_app::picture::spot::Spot;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::tab::Tab;
 use podlab_app::target::Target;
-use podlab_app::topology_item::{TopologyItem, TopologyItemExt};
+use podlab_app::topology_item::TopologyItem;
 use podlab_app::web::content::{Chosen, Content, View};
 use podlab_app::web::dashboard::{ObjectActions, Outcome};
 

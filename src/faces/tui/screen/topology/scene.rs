@@ -7,7 +7,6 @@ use ratatui::layout::Size;
 use podlab_app::picture::figure::Figure;
 use podlab_app::picture::look::{Look, RecentChange};
 use podlab_app::picture::scene::{look, options, picture};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::pod_changes::Change;
 use podlab_app::topology_item::TopologyItem;
 use podlab_app::wording::activity;

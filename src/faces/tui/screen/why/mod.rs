@@ -14,11 +14,8 @@ use podlab_app::screen_name::ScreenName;
 use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_app::target;
-use podlab_app::topology_item::TopologyItemExt;
 use podlab_app::web::content::Content;
-use podlab_app::why::{
-    Answer, AnswerExt, Intended, Mark, Reader, ReaderExt, Row, Situation, listing,
-};
+use podlab_app::why::{Answer, Intended, Mark, Reader, Row, Situation, listing};
 use podlab_explain::diagnosis::Subject;
 use podlab_explain::why::why;
 use podlab_model::ObjectKey;

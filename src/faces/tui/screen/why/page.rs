@@ -5,7 +5,7 @@ use podlab_app::web::command::{Button, Command};
 use podlab_app::web::markdown::listing;
 use podlab_app::web::markup::{Document, Listing, Node, Tag};
 use podlab_app::why::listing::as_text;
-use podlab_app::why::{AnswerExt, Reader, ReaderExt, Row};
+use podlab_app::why::{Reader, Row};
 
 use super::WhyScreen;
 use crate::screen_context::ScreenContext;

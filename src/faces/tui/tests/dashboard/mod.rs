@@ -21,7 +21,6 @@ use podlab_app::dashboard::repair;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::Status;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::{Language, catalog, load};

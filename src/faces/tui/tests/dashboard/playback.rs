@@ -8,7 +8,6 @@ use podlab_app::lab::playback::{self, Audience};
 use podlab_app::lab::{closing, results};
 use podlab_app::locale::Locale;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_lab::Programme;
 use podlab_model::Kind;
 use podlab_scenario::{Language, Run, Scenario, catalog, load};

@@ -1,6 +1,5 @@
 //! Saved actions give the same outcome when they run as an experiment.
 
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::attempts::Opening;
 use podlab_lab::{Programme, saved_steps};
 use podlab_model::{Kind, Meta, Pod};

@@ -121,7 +121,7 @@ pub(crate) fn compile(
 ///
 /// # Errors
 /// No script is given.
-pub fn sed_script(
+pub(crate) fn sed_script(
     arguments: &Arguments,
     files: &mut Vec<String>,
 ) -> Result<(String, bool), String> {

@@ -24,7 +24,6 @@ use podlab_scenario::assumptions::unresolved_calls;
 
 use super::scene::Scene;
 use crate::lab::draft::{self, Mistake};
-use crate::locale::LocaleExt;
 use crate::symbols::Meaning;
 use crate::web::content::Remark;
 pub use quotation::Quotation;

@@ -19,7 +19,7 @@ use crate::lab::repairs::NextFailure;
 use crate::lab::words;
 use crate::state::active_session::ActiveSession;
 use crate::state::preferences::Keyboard;
-use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::topology_item::TopologyItem;
 
 use plans::{Plans, Query};
 use rows::{Row, RowKey, Section};
@@ -65,7 +65,7 @@ impl List {
     /// The selected object, as the single faults name it.
     #[must_use]
     pub fn selected(&self) -> Option<String> {
-        self.around.as_ref().map(TopologyItemExt::target)
+        self.around.as_ref().map(TopologyItem::target)
     }
 
     pub fn search(&mut self, words: String) {

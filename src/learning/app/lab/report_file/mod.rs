@@ -22,7 +22,7 @@ use super::time_chart::{Frame, Mark, TimeChart};
 use super::variants::Rows;
 use super::{assumptions, closing, headline, overview, results, variants, verdict, words};
 use crate::handout::html::escaped;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::outgoing::PrivateValues;
 use crate::symbols::Meaning;
 

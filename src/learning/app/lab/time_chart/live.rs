@@ -8,7 +8,7 @@ use super::rows::Draft;
 use super::scale::Scale;
 use super::{Frame, Label, Look, Piece, Row, TimeChart, text};
 use crate::lab::words;
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 use crate::text::width;
 
 const NAME_COLUMNS: usize = 15;

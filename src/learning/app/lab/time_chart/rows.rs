@@ -9,7 +9,7 @@ use podlab_model::Kind;
 use super::scale::Scale;
 use super::{Look, Piece, Row};
 use crate::lab::words::{self, count, time, whole_seconds};
-use crate::locale::{Locale, LocaleExt};
+use crate::locale::Locale;
 
 /// With more rows, the Pods of a workload share one, and so do machines.
 const ROWS_MAX: usize = 12;

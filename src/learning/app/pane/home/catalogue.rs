@@ -10,7 +10,6 @@ use super::rows::{self, Row, heading_title, row_title};
 use super::{about, paths, review, scenarios, search, totals};
 use crate::context::Context;
 use crate::state::course::{self, Group, Heading, Mark};
-use crate::state::lesson_list::LessonListExt;
 use crate::web::command::{Button, Command};
 use crate::web::is_default;
 

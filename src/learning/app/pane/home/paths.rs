@@ -2,7 +2,7 @@
 
 use podlab_scenario::learning_path::{self, LearningPath};
 
-use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::state::lesson_list::LessonList;
 
 /// The tabs. `None` is the course. The paths lead through podlab's own lessons.
 pub fn paths(list: &LessonList) -> impl Iterator<Item = Option<&'static LearningPath>> {

@@ -13,7 +13,7 @@ use crate::context::Context;
 use crate::guidance::exam_report::competency_title;
 use crate::state::course::{self, Group, Heading};
 use crate::state::incidents;
-use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::state::lesson_list::LessonList;
 use crate::state::scenario_folder::ScenarioFile;
 
 static EXPERIMENTS: LazyLock<Vec<Arc<Scenario>>> =

@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 use podlab_scenario::{Scenario, catalog};
 
 use super::rows::{self, Row};
-use crate::state::lesson_list::{LessonList, LessonListExt};
+use crate::state::lesson_list::LessonList;
 use crate::state::scenario_folder::FolderListing;
 
 static SANDBOXES: LazyLock<[Arc<Scenario>; 3]> = LazyLock::new(|| {

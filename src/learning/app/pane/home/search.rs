@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use podlab_engine::Sort;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_scenario::incident::IncidentName;
 use podlab_scenario::{Scenario, failure};
 
@@ -66,14 +65,14 @@ fn score(fields: &[String], word: &str) -> Option<u32> {
 
 /// The titles of the failures in an experiment's timeline.
 fn failure_titles(context: &Context<'_>, experiment: &Scenario) -> String {
-    let names = ScenarioSpec::of(experiment).timeline.iter().flat_map(|entry| &entry.failure);
+    let names = experiment.spec().timeline.iter().flat_map(|entry| &entry.failure);
     let failures = names.flat_map(|name| failure::find(experiment, name));
     Vec::from_iter(failures.map(|failure| context.read(&failure.title))).join(" ")
 }
 
 /// In lower case: what it teaches, its title and name, its summary, and its debrief.
 fn fields(context: &Context<'_>, lesson: &Scenario) -> [String; WEIGHTS.len()] {
-    let (spec, language) = (ScenarioSpec::of(lesson), context.language());
+    let (spec, language) = (lesson.spec(), context.language());
     let mut taught = Vec::new();
     for name in &spec.teaches {
         taught.push(name.as_str());

@@ -29,7 +29,7 @@ use super::look::Look;
 use super::phrase::Phrase;
 use super::spot::Spot;
 use super::{headline, reading};
-use crate::topology_item::{TopologyItem, TopologyItemExt};
+use crate::topology_item::TopologyItem;
 use parts::{Card, Flow, Grid, Row, Wire};
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]

@@ -8,7 +8,6 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{self, HomeFile};
 use podlab_machine::fs::{Node, path};
 use podlab_scenario::Scenario;
-use podlab_scenario::format::ScenarioSpec;
 use podlab_session::{Cluster, Input, Session, quoted};
 use podlab_terminal::{Command, Terminal};
 
@@ -54,7 +53,9 @@ impl<'a> Ended<'a> {
             terminal: cluster.workstation().terminal(tab)?.screen(),
             during: command.started_at..=end,
             folder: &cluster.workstation().processes_at(tab).next()?.cwd,
-            is_meant_to_fail: ScenarioSpec::of(session.scenario())
+            is_meant_to_fail: session
+                .scenario()
+                .spec()
                 .is_meant_to_fail(session.lesson().shown(), &command.line),
             scenario: session.scenario(),
             signals_left: Cell::new(SIGNALS_MAX),

@@ -1,7 +1,7 @@
 //! A Service whose new selector or `targetPort` misses the Pods for which it was meant.
 
 use podlab_engine::SimDuration;
-use podlab_explain::diagnosis::{self, Change, Diagnosis, Health, RemedyExt, Subject, Written};
+use podlab_explain::diagnosis::{self, Change, Diagnosis, Health, Subject, Written};
 use podlab_model::suggest::closest;
 use podlab_model::{Kind, Object};
 use podlab_session::Cluster;

@@ -242,7 +242,7 @@ impl Rehearsal {
                 (Call { path, is_secure, ..self.call_to(*to) }, OutgoingResult::Http(response))
             }
             Outgoing::Tcp { to } => (self.call_to(*to), OutgoingResult::Connected),
-            Outgoing::Echo { .. } | Outgoing::Host(_) | Outgoing::Conntrack => return,
+            Outgoing::Echo { .. } | Outgoing::Conntrack => return,
         };
 
         if is_own {

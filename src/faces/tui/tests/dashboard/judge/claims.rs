@@ -6,7 +6,6 @@ use podlab_app::dashboard::history::{History, Impact};
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::Status;
 use podlab_app::dashboard::{objects, repair};
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::Standing;
 use podlab_lab::timers::{self, TimerKind};

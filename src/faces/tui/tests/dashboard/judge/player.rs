@@ -6,7 +6,6 @@ use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::lab::saving::Saved;
 use podlab_app::outgoing::FileCheck;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSessionExt;
 use podlab_app::state::origin::Origin;
 use podlab_app::state::terminals::Terminals;
 use podlab_engine::{Seed, SimDuration, Stream};
