@@ -81,11 +81,11 @@ function licenses() {
 }
 
 /** @returns {Map<string, Buffer | string>} the contents of the site, by file name */
-async function siteFiles(module, { quick: isQuick, url }) {
+async function siteFiles(module, version, { quick: isQuick, url }) {
   // These imports need what npm has just installed.
   const [{ bundle }, { documentation }] = await Promise.all([import("./bundle.mjs"), import("./docs.mjs")]);
   const unchanged = fs.readdirSync(path.join(here, "static")).map((name) => [name, read("static", name)]);
-  const files = new Map([...unchanged, ...(await bundle()), ...recordHome(module)]);
+  const files = new Map([...unchanged, ...(await bundle(version)), ...recordHome(module)]);
   files.set("brotli.wasm", read("node_modules", BROTLI_DECODER));
   files.set("licenses.txt", licenses());
   if (url) {
@@ -113,7 +113,9 @@ if (positionals.length > 1 || Object.keys(values).some((option) => !["quick", "d
   process.exit(values.help || values.h ? 0 : 2);
 }
 if ("url" in values && !(/^https?:/.test(values.url) && URL.canParse(values.url))) fail("write the address like --url=https://example.org/podlab/");
-const targetFolder = JSON.parse(run("cargo", "metadata", "--no-deps", "--format-version=1")).target_directory;
+const workspace = JSON.parse(run("cargo", "metadata", "--no-deps", "--format-version=1"));
+const targetFolder = workspace.target_directory;
+const { version } = workspace.packages.find(({ name }) => name === "podlab-web");
 const folder = path.resolve(positionals[0] ?? path.join(targetFolder, "site"));
 const present = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
 if (present.includes("index.html") && !present.includes("module-file.js")) fail(`${folder} holds another site; name an empty folder`);
@@ -121,7 +123,7 @@ if (present.includes("index.html") && !present.includes("module-file.js")) fail(
 // npm refuses an outdated Node.js, so it runs before the long compilation.
 run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
 const module = compileModule(targetFolder, values);
-const files = await siteFiles(module, values);
+const files = await siteFiles(module, version, values);
 fs.mkdirSync(folder, { recursive: true });
 for (const old of present.filter((name) => /^podlab-[0-9a-f]{16}\.bin$|-[0-9A-Z]{8}\.js$/.test(name))) fs.rmSync(path.join(folder, old));
 for (const [name, contents] of files) fs.writeFileSync(path.join(folder, name), contents);

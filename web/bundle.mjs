@@ -25,9 +25,9 @@ const OPTIONS = {
 };
 
 /** @returns {Promise<[string, Uint8Array][]>} the name and the contents of each file */
-export async function bundle() {
+export async function bundle(version) {
   const results = await Promise.all([
-    build({ ...OPTIONS, entryPoints: { main: "page/main.tsx" }, splitting: true }),
+    build({ ...OPTIONS, entryPoints: { main: "page/main.tsx" }, splitting: true, define: { PODLAB_VERSION: JSON.stringify(version) } }),
     build({ ...OPTIONS, entryPoints: { worker: "page/simulation/worker.ts" } }),
   ]);
   return results.flatMap(({ outputFiles }) => outputFiles.map((file) => [path.basename(file.path), file.contents]));

@@ -3,7 +3,7 @@
 import fs from "node:fs";
 import path from "node:path";
 import { Marked } from "marked";
-import { escaped, frame, redirect } from "./manual/frame.mjs";
+import { escaped, frame } from "./manual/frame.mjs";
 import { serviceWorker } from "./offline.mjs";
 
 /** As docs/pictures/pictures.txt says. */
@@ -11,9 +11,9 @@ const SCREENSHOT_SIZE = ' width="1280" height="720"';
 const INDEX = "docs/README.md";
 /** A line of the index: `- [Title](path.md): what it holds`. */
 const INDEX_ENTRY = /^- \[(?<title>.+?)\]\((?<target>.+?)\): (?<summary>.*)/;
-const PROJECT_PAGES = { "README.md": "About podlab", "CHANGELOG.md": "Changelog", "CONTRIBUTING.md": "Contributing", "SECURITY.md": "Security" };
+const PROJECT_PAGES = { "README.md": "About podlab", "CHANGELOG.md": "Changelog", "CONTRIBUTING.md": "Contributing", "ARCHITECTURE.md": "Architecture", "SECURITY.md": "Security" };
 const STATIC_FILES = [
-  ...["dom.js", "manual.css", "manual.js", "manual-moved.js", "manual-search.js", "manual-theme.js"].map((name) => `manual/${name}`),
+  ...["dom.js", "manual.css", "manual.js", "manual-search.js", "manual-theme.js"].map((name) => `manual/${name}`),
   ...["class-mode.js", "icon.svg"].map((name) => `static/${name}`),
   ...["inter", "jetbrains-mono"].map((font) => `node_modules/@fontsource-variable/${font}/files/${font}-latin-wght-normal.woff2`),
 ];
@@ -139,11 +139,6 @@ export function documentation(root) {
     if (!isIndex) searchable.push(...sections(page, content));
   }
   files.set("manual-sections.json", JSON.stringify(searchable));
-
-  for (const [, old, target, fragment = ""] of read("docs/moved.txt").matchAll(/^(\S+\.md) +(\S+\.md)(#\S+)?$/gm)) {
-    const name = siteName(`docs/${old}`);
-    if (!files.has(name)) files.set(name, redirect(siteName(path.posix.join("docs", target)) + fragment));
-  }
 
   return files.set("manual-worker.js", serviceWorker(files));
 }

@@ -5,10 +5,11 @@
 use std::sync::{Arc, LazyLock};
 
 use podlab_classroom::class::{Class, Settings};
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::protocol::{
-    JoinRequest, Request, SeatAction, SeatView, TeacherAction, TeacherView,
+    JoinRequest, SeatRequest, SeatView, TeacherRequest, TeacherView,
 };
 
 const NOW: u64 = 1_000;
@@ -27,7 +28,7 @@ fn class_with_one_seat() -> Class {
         certificate: String::new(),
         seed: 1,
         started_at: NOW,
-        delete_at: 3 * NOW,
+        delete_at: Some(3 * NOW),
     };
     let mut class = Class::new(settings, vec![Arc::clone(&LESSON)], 2 * NOW);
 
@@ -37,7 +38,7 @@ fn class_with_one_seat() -> Class {
 
 fn join(class: &mut Class, name: String, nonce: String) {
     let joined = Event::Joined { name, secret: nonce.clone(), nonce, seats_max: 3 };
-    drop(joined.apply(class, NOW, LogVersion::CURRENT));
+    drop(joined.apply(class, NOW, LogVersion::CURRENT.rules()));
 }
 
 /// The first letter of the line says what its JSON is.
@@ -48,16 +49,16 @@ fn handle(class: &mut Class, line: &str) -> serde_json::Result<()> {
             join(class, request.name, request.nonce);
         }
         Some(("s", json)) => {
-            let request: Request<SeatAction> = serde_json::from_str(json)?;
+            let request: SeatRequest = serde_json::from_str(json)?;
             if let Some(action) = request.action.clone() {
-                drop(Event::Seat(SEAT, request.client, action).apply(class, NOW, LogVersion::CURRENT));
+                drop(Event::Seat(SEAT, request.client, action).apply(class, NOW, LogVersion::CURRENT.rules()));
             }
             drop(class.seat_view(SEAT, &request, NOW));
         }
         Some(("t", json)) => {
-            let request: Request<TeacherAction> = serde_json::from_str(json)?;
+            let request: TeacherRequest = serde_json::from_str(json)?;
             if let Some(action) = request.action.clone() {
-                drop(Event::Teacher(request.client, action).apply(class, NOW, LogVersion::CURRENT));
+                drop(Event::Teacher(request.client, action).apply(class, NOW, LogVersion::CURRENT.rules()));
             }
             drop(class.teacher_view(&request, NOW));
         }

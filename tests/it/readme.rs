@@ -134,7 +134,7 @@ fn bad_input_is_told_on_standard_error_with_what_to_do() {
     assert!(err.contains("has no solution \"nonsense\""), "{err}");
 }
 
-const OUTSIDE_THE_INDEX: [&str; 6] = [
+const OUTSIDE_THE_INDEX: [&str; 7] = [
     "README.md",
     "ARCHITECTURE.md",
     "CONTRIBUTING.md",

@@ -88,11 +88,3 @@ export function frame(page, pages, { html, headings }) {
     </dialog>`;
   return htmlDocument(page.title, head, body);
 }
-
-/** The page at an old address. Only a script can keep the anchor. */
-export function redirect(target) {
-  const head = `<link rel="canonical" href="${target}" />
-    <script src="manual-moved.js"></script>
-    <noscript><meta http-equiv="refresh" content="0; url=${target}" /></noscript>`;
-  return htmlDocument("Moved", head, `<p>This page has <a href="${target}">a new address</a>.</p>`);
-}

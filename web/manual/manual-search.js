@@ -13,7 +13,7 @@ const LEAD_CHARS = 40;
 let download;
 
 /** All callers share one download: a second one would finish later, redraw the results and remove the focus from them. */
-export function loadSections() {
+function loadSections() {
   download ??= fetch("manual-sections.json")
     .then((response) => response.json())
     .catch((error) => {

@@ -11,3 +11,6 @@ declare module "site:module-file.js" {
 }
 
 declare module "*.css";
+
+/** The version of the module, which the bundler fills in. */
+declare const PODLAB_VERSION: string;

@@ -23,7 +23,7 @@ use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
 use podlab_tui::app::leaving::{self, Asking};
 use podlab_tui::app::web::{self, Occasion};
-use podlab_tui::app::{App, Start, computer, demonstration, history, is_only_watched, language};
+use podlab_tui::app::{App, Start, computer, demonstration, history, language};
 use podlab_tui::event::Event;
 use podlab_tui::theme::{Colours, Theme};
 
@@ -100,7 +100,7 @@ impl Runtime {
         let mut page = self.page.0.borrow_mut();
         Response {
             is_running: self.app.needs_ticks(),
-            is_calm: is_only_watched(&self.app) || self.app.idle_tick_micros().is_some(),
+            is_calm: self.app.is_only_watched() || self.app.idle_tick_micros().is_some(),
             is_loading: self.app.is_loading(),
             is_viewing: self.app.is_viewing(),
             replay_percent: self.app.loading_percent(),

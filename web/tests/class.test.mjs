@@ -8,6 +8,7 @@ import { chromium } from "playwright-core";
 import { click, picture, press, sees, startServer } from "./classroom.mjs";
 import { assertAccessible, findChromium, nextButton } from "./harness.mjs";
 
+const podlab = fs.readFileSync(new URL("../../Cargo.toml", import.meta.url), "utf8").match(/^version = "(.+)"/m)[1];
 const SEATS = Number(process.env.PODLAB_SEATS ?? 2);
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
 /** SECRET marks what a seat must not get before the release. */
@@ -190,7 +191,7 @@ test("the teacher presents a failure, a seat types along, and one of 300 is foun
   // The crowd comes last, since the server begins to grade each seat.
   await click(teacher, "Back to the list");
   const join = (number) => {
-    const data = { code: printed("Code"), name: `<i>No. ${number}</i>`, nonce: String(number).padStart(16, "0") };
+    const data = { podlab, code: printed("Code"), name: `<i>No. ${number}</i>`, nonce: String(number).padStart(16, "0") };
     return teacher.request.post(`${printed("Address")}api/join`, { data });
   };
   await Promise.all(Array.from({ length: 299 }, (_, number) => join(number)));
@@ -329,7 +330,7 @@ test("the projector waits for a server that has stopped, and recovers", async (t
   await picture(projector, "class-projector-waiting");
 
   await printed.resume();
-  const data = { code: printed("Code"), name: "Ada", nonce: "0123456789abcdef" };
+  const data = { podlab, code: printed("Code"), name: "Ada", nonce: "0123456789abcdef" };
   await projector.request.post(`${printed("Address")}api/join`, { data });
   await sees(projector, "Participants 1");
   assert.ok(await projector.getByText("Waiting for the class's server").isHidden());
@@ -387,7 +388,7 @@ test("a seat neither downloads nor exports an answer before the release", async 
   }
 
   const headers = { Authorization: `Bearer ${printed("Teacher").split("=")[1]}` };
-  await ada.request.post(`${printed("Address")}api/teacher`, { headers, data: { client: 1, since: 0, wish: { release: "tasks" } } });
+  await ada.request.post(`${printed("Address")}api/teacher`, { headers, data: { podlab, client: 1, since: 0, plea: { release: "tasks" } } });
   await sees(ada, /Passed: 3 of 5 points[^]*SECRET namespaces/);
   await picture(ada, "class-exam-released");
 });

@@ -52,20 +52,6 @@ test("every link, anchor and picture is on the site, also those of old addresses
   assert.deepEqual(broken, []);
 });
 
-test("an old address leads to the new one, and its anchor to the page that has the section now", () =>
-  visit(COMPUTER, async ({ page, url }) => {
-    const { id } = sections.findLast(({ file }) => file === SCENARIOS);
-    await page.goto(`${url}docs-scenarios.html#${id}`, { waitUntil: "commit" });
-    await page.waitForURL(`${url}${SCENARIOS}#${id}`);
-    await page.waitForFunction(() => scrollY > 0);
-
-    const moved = sections.find(({ file, id }) => file === FIRST_HOUR && id.includes("-") && sections.filter((other) => other.id === id).length === 1);
-    await page.goto(`${url}docs-jobs.html#${moved.id}`, { waitUntil: "commit" });
-    await page.waitForURL(`${url}${FIRST_HOUR}#${moved.id}`);
-    await page.goBack();
-    assert.equal(page.url(), `${url}${SCENARIOS}#${id}`);
-  }));
-
 test("the manual is read and searched with the keyboard alone", () =>
   visit(COMPUTER, async ({ page, url, press }) => {
     await page.goto(`${url}docs.html`);

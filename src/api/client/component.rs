@@ -231,18 +231,18 @@ impl Ctx<'_> {
         let actor = Arc::clone(&self.identity.actor);
         Cause { parent: self.cause, at: self.now, actor, verb, object, text }
     }
-}
 
-/// Like [`Ctx::record`], with a value that readers of the trace can ask for in place of the text.
-pub fn record_with<D: std::any::Any + PartialEq + Send + Sync>(
-    ctx: &mut Ctx<'_>,
-    verb: &'static str,
-    object: Arc<str>,
-    text: Arc<str>,
-    detail: D,
-) {
-    if ctx.trace.is_recording() {
-        let cause = ctx.new_cause(verb, object, text);
-        ctx.cause = ctx.trace.record_with(cause, detail);
+    /// Like [`Ctx::record`], with a value that readers of the trace can ask for in place of the text.
+    pub fn record_with<D: std::any::Any + PartialEq + Send + Sync>(
+        &mut self,
+        verb: &'static str,
+        object: Arc<str>,
+        text: Arc<str>,
+        detail: D,
+    ) {
+        if self.trace.is_recording() {
+            let cause = self.new_cause(verb, object, text);
+            self.cause = self.trace.record_with(cause, detail);
+        }
     }
 }

@@ -98,9 +98,11 @@ pub enum Dialect {
     Kustomize,
 }
 
-/// Chooses how `reader` reads the following texts.
-pub fn set_dialect(reader: &mut Reader, dialect: Dialect) {
-    reader.dialect = dialect;
+impl Reader {
+    /// Chooses how `reader` reads the following texts.
+    pub fn set_dialect(&mut self, dialect: Dialect) {
+        self.dialect = dialect;
+    }
 }
 
 impl Reader {

@@ -407,7 +407,7 @@ impl Router<'_> {
         let (Some(policies), Some(from)) = (self.networking.fabric.policies(), sender.ip) else {
             return Ok(());
         };
-        if !podlab_network::policies::has_any(policies) {
+        if !policies.has_any() {
             return Ok(());
         }
 

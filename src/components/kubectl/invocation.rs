@@ -154,9 +154,11 @@ pub struct Invocation {
     is_done: bool,
 }
 
-/// Tells a command, before it starts, that its standard output is a file or a pipe.
-pub fn redirect_output(invocation: &mut Invocation) {
-    invocation.is_output_redirected = true;
+impl Invocation {
+    /// Tells a command, before it starts, that its standard output is a file or a pipe.
+    pub fn redirect_output(&mut self) {
+        self.is_output_redirected = true;
+    }
 }
 
 impl Invocation {

@@ -92,11 +92,12 @@ impl Default for Policies {
     }
 }
 
-/// Whether any NetworkPolicy exists. Without one, every connection is allowed.
-#[must_use]
-pub fn has_any(policies: &Policies) -> bool {
-    !policies.by_namespace.is_empty()
-        && policies.by_namespace.values().any(|known| !known.is_empty())
+impl Policies {
+    /// Whether any NetworkPolicy exists. Without one, every connection is allowed.
+    #[must_use]
+    pub fn has_any(&self) -> bool {
+        !self.by_namespace.is_empty() && self.by_namespace.values().any(|known| !known.is_empty())
+    }
 }
 
 impl Policies {

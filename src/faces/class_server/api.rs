@@ -8,31 +8,31 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, HttpBody, to_bytes};
-use serde::de::{DeserializeOwned, IgnoredAny};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use podlab_classroom::answers;
 use podlab_classroom::arrangements::Arrangements;
-use podlab_classroom::blackboard::{self, Post};
+use podlab_classroom::blackboard::{self};
 use podlab_classroom::class::Class;
 use podlab_classroom::course;
 use podlab_classroom::event::{Event, no_such_seat};
-use podlab_classroom::failures::{self, FailureOrder};
+use podlab_classroom::failures::{self};
 use podlab_classroom::graded;
-use podlab_classroom::guests::{self, Merge};
+use podlab_classroom::guests::{self};
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::presence;
-use podlab_classroom::programme::Wish;
 use podlab_classroom::protocol::{
-    ClientId, EARLIER_PODLAB_VERSIONS, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request,
-    SeatAction, SeatId, TeacherAction, normalized,
+    ClientId, JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, Response, SeatId,
+    SeatPlea, SeatRequest, TeacherPlea, TeacherRequest, normalized,
 };
-use podlab_classroom::recovery::{Known, Mark, Stamp};
+use podlab_classroom::recovery::{Known, Mark};
 use podlab_classroom::roster::name_is_taken;
 use podlab_classroom::scoreboard::Scoreboard;
-use podlab_classroom::sitting::{self, Grant};
-use podlab_classroom::standing::{self, Standing};
+use podlab_classroom::sitting::{self};
+use podlab_classroom::standing::{self};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
+use podlab_classroom::version::Sender;
 use podlab_scenario::course::Reader;
 use podlab_scenario::{catalog, notes};
 
@@ -97,6 +97,8 @@ async fn discard_body(mut body: Body) {
 fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
     // The log is read with `from_str` too, so both share their deserializers.
     let text = str::from_utf8(bytes).map_err(|error| malformed(&error))?;
+    // The rest of another version's request may not be readable.
+    serde_json::from_str::<Sender>(text).map_err(|error| malformed(&error))?.check_client()?;
     serde_json::from_str(text).map_err(|error| malformed(&error))
 }
 
@@ -108,71 +110,34 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("all keys are strings or numbers")
 }
 
-/// The body of an answer: the fields of a view, and beside them `stamp`.
-#[derive(Serialize)]
-struct Stamped<V> {
-    #[serde(flatten)]
-    view: V,
-    stamp: Stamp,
-}
-
-/// What a request may have beside an action, or in place of one.
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Plea {
-    wish: Option<Wish>,
-    standing: Option<Standing>,
-    // These count only in a teacher's request.
-    grant: Option<Grant>,
-    failure: Option<FailureOrder>,
-    merge: Option<Merge>,
-    extend_to: Option<u64>,
-    post: Option<Post>,
-    add_lesson: Option<AddLesson>,
-    scoreboard: Option<IgnoredAny>,
-}
-
-/// A built-in lesson that the teacher adds to the programme.
-#[derive(Deserialize)]
-struct AddLesson {
-    name: String,
-}
-
-impl AddLesson {
-    /// A lesson that the class has under that name is kept, and only brought back if it was removed.
-    fn into_event(self, class: &Class) -> Result<Event, Refusal> {
-        if let Some(index) = class.lesson_named(&self.name) {
-            return Ok(Event::Lesson(Arc::clone(&class.lessons[index])));
-        }
-        if self.name != catalog::HARDEN {
-            return Err(Refusal::new(400, "Only a challenge can be added to a running class."));
-        }
-
-        let found =
-            catalog::find(&self.name).map_err(|error| Refusal::new(400, error.to_string()))?;
-        let scenario = found.expect("the challenge is built in");
-        let lesson = ClassLesson::try_from(notes::text_with_notes(&scenario).to_string());
-        Ok(Event::Lesson(Arc::new(lesson.map_err(|message| Refusal::new(400, message))?)))
+/// A lesson that the class has under that name is kept, and only brought back if it was removed.
+fn adding_lesson(name: &str, class: &Class) -> Result<Event, Refusal> {
+    if let Some(index) = class.lesson_named(name) {
+        return Ok(Event::Lesson(Arc::clone(&class.lessons[index])));
     }
+    if name != catalog::HARDEN {
+        return Err(Refusal::new(400, "Only a challenge can be added to a running class."));
+    }
+
+    let found = catalog::find(name).map_err(|error| Refusal::new(400, error.to_string()))?;
+    let scenario = found.expect("the challenge is built in");
+    let lesson = ClassLesson::try_from(notes::text_with_notes(&scenario).to_string());
+    Ok(Event::Lesson(Arc::new(lesson.map_err(|message| Refusal::new(400, message))?)))
 }
 
-impl Plea {
-    fn into_teachers_event(
-        self,
-        client: ClientId,
-        class: &Class,
-    ) -> Result<Option<Event>, Refusal> {
-        if let Some(added) = self.add_lesson {
-            return added.into_event(class).map(Some);
-        }
-
-        let wish = self.wish.map(|wish| Event::of_wish(wish, None)).transpose()?;
-        let grant = self.grant.map(|grant| Event::Grant(client, grant));
-        let failure = self.failure.map(|order| Event::Failure(client, order));
-        let merge = self.merge.map(Event::Merge);
-        let post = self.post.map(Event::Post);
-        Ok(wish.or(grant).or(failure).or(merge).or(post).or(self.extend_to.map(Event::ExtendTo)))
-    }
+/// `None` for a plea that changes nothing.
+fn event_of(plea: TeacherPlea, client: ClientId, class: &Class) -> Result<Option<Event>, Refusal> {
+    Ok(Some(match plea {
+        TeacherPlea::Pace(pace) => Event::Pace(pace),
+        TeacherPlea::Release(exam) => Event::Release(exam),
+        TeacherPlea::Grant(grant) => Event::Grant(client, grant),
+        TeacherPlea::Failure(order) => Event::Failure(client, order),
+        TeacherPlea::Merge(merge) => Event::Merge(merge),
+        TeacherPlea::ExtendTo(ends_at) => Event::ExtendTo(ends_at),
+        TeacherPlea::Post(post) => Event::Post(post),
+        TeacherPlea::AddLesson { name, .. } => adding_lesson(&name, class)?,
+        TeacherPlea::Scoreboard => return Ok(None),
+    }))
 }
 
 /// Every request of the protocol may be handled twice, as clients send it again when no answer
@@ -209,15 +174,6 @@ fn checked_name(given: &str) -> Result<String, Refusal> {
 impl Server {
     pub(super) async fn join(&self, address: IpAddr, body: Body) -> Result<String, Refusal> {
         let request: JoinRequest = parse(&read_body(body, JOIN_BYTES_MAX).await?)?;
-        let is_known = |it: &str| it == PODLAB_VERSION || EARLIER_PODLAB_VERSIONS.contains(&it);
-        if request.podlab.is_some_and(|version| !is_known(&version)) {
-            return Err(Refusal::new(
-                409,
-                format!(
-                    "This class needs podlab {PODLAB_VERSION}. Its address also opens in a browser."
-                ),
-            ));
-        }
 
         // A seat's own secret returns to that seat. That of a person on the roster makes it.
         let code = normalized(&request.code);
@@ -310,9 +266,9 @@ impl Server {
             }
             // Only a receipt brings back a seat whose join was lost.
             let bytes = read_body(body, REQUEST_BYTES_MAX).await.map_err(|_| no_such_seat())?;
-            let known: Known = parse(&bytes).map_err(|_| no_such_seat())?;
-            receipt::verified(&self.settings, secret, &known).ok_or_else(no_such_seat)?;
-            return with_retries(|| self.answer_seat(secret, &bytes)).await;
+            let request: SeatRequest = parse(&bytes).map_err(|_| no_such_seat())?;
+            receipt::verified(&self.settings, secret, &request.known).ok_or_else(no_such_seat)?;
+            return with_retries(|| self.answer_seat(secret, request.clone())).await;
         };
 
         if let Err(refusal) = self.charge(seat, 1) {
@@ -323,12 +279,16 @@ impl Server {
         let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
         // The request itself was charged before its body was read; this is for its size.
         self.charge(seat, bytes.len() / BYTES_PER_REQUEST)?;
-        with_retries(|| self.answer_seat(secret, &bytes)).await
+        let request: SeatRequest = parse(&bytes)?;
+        with_retries(|| self.answer_seat(secret, request.clone())).await
     }
 
-    async fn answer_seat(self: &Arc<Self>, secret: &str, bytes: &[u8]) -> Result<String, Setback> {
-        let mut request: Request<SeatAction> = parse(bytes)?;
-        let known: Known = parse(bytes)?;
+    async fn answer_seat(
+        self: &Arc<Self>,
+        secret: &str,
+        mut request: SeatRequest,
+    ) -> Result<String, Setback> {
+        let known = std::mem::take(&mut request.known);
         let (is_lost, mark) = self.compare(&known).await?;
 
         let receipt =
@@ -344,23 +304,24 @@ impl Server {
             let class = self.replica.class_after(mark)?;
             (class.seat_of(secret).ok_or_else(no_such_seat)?, class.mark())
         };
-        let plea: Plea = parse(bytes)?;
-        let standing =
-            plea.standing.and_then(|it| it.into_event(&self.replica.class(), seat, &request));
-        match plea.wish {
+        match request.plea.take() {
             _ if is_lost => {}
-            Some(wish) => self.replica.commit(Event::of_wish(wish, Some(seat))?, mark).await?,
-            None => {
+            Some(SeatPlea::Open { lesson, after }) => {
+                self.replica.commit(Event::Open { seat, lesson, after }, mark).await?;
+            }
+            Some(SeatPlea::Standing(standing)) => {
+                let event = standing.into_event(&self.replica.class(), seat, &request);
                 self.act_or_wait(seat, mark, &mut request).await?;
-                if let Some(event) = standing {
+                if let Some(event) = event {
                     self.replica.commit(event, mark).await?;
                 }
             }
+            None => self.act_or_wait(seat, mark, &mut request).await?,
         }
         // This costs nothing, but refuses a seat that has used up its budget during the wait.
         self.charge(seat, 0)?;
 
-        let stamped = {
+        let response = {
             let class = self.replica.class_after(mark)?;
             if is_lost && let Some(have) = &mut request.have {
                 // The client gets the whole attempt, under the number that it has now.
@@ -383,11 +344,11 @@ impl Server {
             blackboard::stamp(&mut stamp, &class, since, now());
             guests::stamp_for_seat(&mut stamp, &class, seat);
             failures::stamp_for_seat(&mut stamp, &class, view.attempt.id);
-            Stamped { view, stamp }
+            Response { view, stamp }
         };
 
-        self.check_claims(stamped.view.attempt.id);
-        let answer = json(&stamped);
+        self.check_claims(response.view.attempt.id);
+        let answer = json(&response);
         self.limits.seat.charge(seat, answer.len() / BYTES_PER_REQUEST);
         Ok(answer)
     }
@@ -397,7 +358,7 @@ impl Server {
         &self,
         seat: SeatId,
         mark: Mark,
-        request: &mut Request<SeatAction>,
+        request: &mut SeatRequest,
     ) -> Result<(), Setback> {
         let Request { client, since, .. } = *request;
         if let Some(action) = request.action.take() {
@@ -433,8 +394,8 @@ impl Server {
         body: Body,
     ) -> Result<String, Refusal> {
         self.check_teacher(secret)?;
-        let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
-        with_retries(|| self.answer_teacher(&bytes)).await
+        let request: TeacherRequest = parse(&read_body(body, REQUEST_BYTES_MAX).await?)?;
+        with_retries(|| self.answer_teacher(request.clone())).await
     }
 
     async fn scoreboard(self: &Arc<Self>) -> Scoreboard {
@@ -442,15 +403,19 @@ impl Server {
         Scoreboard { address, rows: self.report().await.ranking() }
     }
 
-    async fn answer_teacher(self: &Arc<Self>, bytes: &[u8]) -> Result<String, Setback> {
-        let mut request: Request<TeacherAction> = parse(bytes)?;
-        let known: Known = parse(bytes)?;
+    async fn answer_teacher(
+        self: &Arc<Self>,
+        mut request: TeacherRequest,
+    ) -> Result<String, Setback> {
+        let known = std::mem::take(&mut request.known);
         let (is_lost, mark) = self.compare(&known).await?;
 
         let Request { client, since, .. } = request;
-        let plea: Plea = parse(bytes)?;
-        let wants_scoreboard = plea.scoreboard.is_some();
-        let plea = plea.into_teachers_event(client, &self.replica.class())?;
+        let wants_scoreboard = matches!(request.plea, Some(TeacherPlea::Scoreboard));
+        let plea = match request.plea.take() {
+            Some(plea) => event_of(plea, client, &self.replica.class())?,
+            None => None,
+        };
         let mut scoreboard = None;
         match request.action.take() {
             // The numbers in the action may be those of other seats now.
@@ -478,7 +443,7 @@ impl Server {
             }
         }
 
-        let stamped = {
+        let response = {
             let class = self.replica.class_after(mark)?;
             let mut stamp = class.stamp(client, &known);
             stamp.programme = class.programme_view(None, request.since);
@@ -495,8 +460,8 @@ impl Server {
             if let Some(scoreboard) = scoreboard {
                 scoreboard.stamp(&mut stamp);
             }
-            Stamped { view: class.teacher_view(&request, now()), stamp }
+            Response { view: class.teacher_view(&request, now()), stamp }
         };
-        Ok(json(&stamped))
+        Ok(json(&response))
     }
 }

@@ -50,10 +50,12 @@ pub struct Address {
     seat_secret: Option<String>,
 }
 
-/// The secret of the seat, if the address is a person's own link.
-#[must_use]
-pub fn seat_secret(address: &Address) -> Option<&str> {
-    address.seat_secret.as_deref()
+impl Address {
+    /// The secret of the seat, if the address is a person's own link.
+    #[must_use]
+    pub fn seat_secret(&self) -> Option<&str> {
+        self.seat_secret.as_deref()
+    }
 }
 
 impl Address {
@@ -196,7 +198,7 @@ impl Client {
     /// Returns the secret of the seat.
     pub async fn join(&self, code: &str, name: &str) -> Result<String> {
         let nonce = random_code(SECRET_LENGTH);
-        let podlab = Some(PODLAB_VERSION.to_owned());
+        let podlab = PODLAB_VERSION.to_owned();
         let request = serde_json::to_string(&JoinRequest {
             code: code.to_owned(),
             name: name.to_owned(),

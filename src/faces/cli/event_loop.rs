@@ -10,7 +10,6 @@ use ratatui::Terminal;
 use ratatui::backend::Backend;
 
 use podlab_tui::App;
-use podlab_tui::app::is_only_watched;
 
 use super::event_reader::{BURST_EVENTS_MAX, EventReader};
 use super::{progress_line, signals, terminal};
@@ -161,7 +160,7 @@ where
             draw(app, terminal)?;
         }
 
-        let is_calm = micros_since_event >= CALM_AFTER_MICROS && is_only_watched(app);
+        let is_calm = micros_since_event >= CALM_AFTER_MICROS && app.is_only_watched();
         let timeout = if is_calm { Some(CALM_FRAME) } else { wait_time(app) };
 
         match input.next(timeout)? {

@@ -11,7 +11,7 @@ use unicode_width::UnicodeWidthStr;
 use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_printers::tabwriter::Spacing;
 use podlab_scenario::{Language, Scenario};
-use podlab_session::grade::{GoalGrade, Grade, recorded_result, to_csv};
+use podlab_session::grade::{GoalGrade, Grade, to_csv};
 
 use super::failure::Failure;
 use super::grade_process::{Job, Replayed};
@@ -156,7 +156,7 @@ fn without_points(grade: Grade, reason: &str) -> Grade {
 /// Of the details, only what the attempt has recorded is printed. The others serve the page.
 fn json_line(grade: &Grade) -> String {
     let mut line = serde_json::json!(Grade { details: None, ..grade.clone() });
-    if let Some(recorded) = recorded_result(grade) {
+    if let Some(recorded) = grade.recorded_result() {
         line["recorded"] = serde_json::json!(recorded);
     }
     format!("{line}\n")
@@ -270,7 +270,7 @@ fn table(grades: &[Grade]) -> String {
 
 fn points(grade: &Grade) -> String {
     let verified = format!("{}/{}", grade.points, grade.points_max);
-    match recorded_result(grade) {
+    match grade.recorded_result() {
         Some(recorded) => format!("{verified} ({} recorded)", recorded.points),
         None => verified,
     }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::yaml;
-use podlab_scenario::{Scenario, paper, pause};
+use podlab_scenario::{Scenario, paper, stored};
 use podlab_session::attempt::scenario_hash;
 
 /// The fields that earn no points. Any other field counts, so a new one is checked by default.
@@ -46,7 +46,7 @@ impl Played {
     #[must_use]
     pub fn of_document(mut document: Value) -> Self {
         let extra_time = paper::extra_time_of(&document);
-        pause::move_to_fields(&mut document);
+        stored::labels_to_fields(&mut document);
         let mut spec = document["spec"].take();
         remove(&mut spec, IDLE_IN_SPEC);
 

@@ -39,7 +39,7 @@ pub(super) fn run(
     let mut run = Run::open(Arc::clone(&scenario), args.seed).map_err(Failure::input)?;
     let arrived_at = run.cluster().now();
     if let Some(way) = sources::way_to(&scenario, args.step, args.seed)? {
-        podlab_scenario::run::catch_up(&mut run, &way);
+        run.catch_up(&way);
     }
     podlab_scenario::step_scripts::troubles(run.lesson()).iter().for_each(warn);
     run.run_for(args.at);

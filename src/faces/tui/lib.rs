@@ -9,8 +9,7 @@
 //! one table, [`podlab_app::keymap`], and clicks in another, [`hit`]. Nothing is shown by colour alone. The crate uses no terminal, disk,
 //! socket, clock or thread: its caller has the event loop.
 //!
-//! What the screens show comes from [`podlab_app`]; this crate lays it out in cells. It is internal,
-//! and only what `podlab::` exports is promised to users.
+//! What the screens show comes from [`podlab_app`]; this crate lays it out in cells.
 //!
 //! The modules, lowest layer first. Each uses only what stands above it in this list.
 //!

@@ -7,7 +7,6 @@ use podlab_apiserver::{Subresource, Verb};
 use podlab_engine::SimTime;
 use podlab_guest_common::stdio::{self, OutputQueue};
 use podlab_kubectl::connection::{FromServer, ToServer};
-use podlab_kubectl::invocation::redirect_output;
 use podlab_kubectl::system::SystemCall;
 use podlab_kubectl::{Defaults, Invocation, Reply, StreamName, Workspace, words};
 use podlab_machine::cri::{ChannelId, HttpRequest, Message, SignalOutcome, SocketId};
@@ -161,7 +160,7 @@ impl Client {
         let line = format!("kubectl {}", self.line);
         let mut invocation = Invocation::new(line, workspace, defaults).in_process();
         if stdio::terminal(1, ctx.host, ctx.kernel).is_none() {
-            redirect_output(&mut invocation);
+            invocation.redirect_output();
         }
         self.steps.extend(invocation.start(ctx.now()));
         self.stage = Stage::Running(Box::new(invocation));

@@ -8,7 +8,7 @@ use podlab_session::attempt::scenario_hash;
 use super::answers::Subject;
 use super::blackboard::Post;
 use super::class::{Class, Seat};
-use super::event::{LogVersion, no_such_attempt, no_such_seat};
+use super::event::{EventRules, no_such_attempt, no_such_seat};
 use super::handout::ClassLesson;
 use super::programme::no_such_lesson;
 use super::protocol::{
@@ -18,17 +18,15 @@ use super::roster::name_is_taken;
 
 /// The inputs of one attempt: some 20,000 typed commands.
 const ATTEMPT_BYTES_MAX: usize = 4 << 20;
-/// The inputs of all attempts of a seat.
-const SEAT_BYTES_MAX: usize = 32 << 20;
 const CLOCK_BYTES_MAX: usize = 200;
 
-fn check_size(log: LogVersion, seat: &Seat, upload: &Upload) -> Result<(), Refusal> {
+fn check_size(rules: EventRules, seat: &Seat, upload: &Upload) -> Result<(), Refusal> {
     let Upload { number, splice, .. } = upload;
     let present = seat.attempts[*number].transcript.inputs.len();
     let wanted = present.min(splice.keep) + splice.text.len();
     let all: usize = seat.attempts.iter().map(|it| it.transcript.inputs.len()).sum();
 
-    let seat_bytes_max = if log < LogVersion::V3 { ATTEMPT_BYTES_MAX } else { SEAT_BYTES_MAX };
+    let seat_bytes_max = rules.seat_bytes_max;
     let (what, bytes) = if wanted > ATTEMPT_BYTES_MAX || splice.clock.len() > CLOCK_BYTES_MAX {
         ("attempt", ATTEMPT_BYTES_MAX)
     } else if all - present + wanted > seat_bytes_max {
@@ -108,7 +106,7 @@ impl Class {
 
     pub(super) fn seat_action(
         &mut self,
-        log: LogVersion,
+        rules: EventRules,
         now: u64,
         id: SeatId,
         client: ClientId,
@@ -125,7 +123,7 @@ impl Class {
                 // A hand that is up already keeps its place in the queue.
                 seat.hand_since = is_up.then(|| seat.hand_since.unwrap_or(now));
             }
-            SeatAction::Upload(upload) => self.upload(log, now, id, client, upload)?,
+            SeatAction::Upload(upload) => self.upload(rules, now, id, client, upload)?,
         }
         Ok(())
     }
@@ -133,14 +131,14 @@ impl Class {
     /// An upload from a client that is out of date is no error: the answer brings it up to date.
     fn upload(
         &mut self,
-        log: LogVersion,
+        rules: EventRules,
         now: u64,
         id: SeatId,
         client: ClientId,
         mut upload: Upload,
     ) -> Result<(), Refusal> {
         self.check_open(now)?;
-        if let Some(seat) = self.seats.get(&id).filter(|_| log >= LogVersion::V4) {
+        if let Some(seat) = self.seats.get(&id).filter(|_| rules.resumes_attempts) {
             upload.number = seat.present_number(upload.number);
         }
 
@@ -151,7 +149,7 @@ impl Class {
         let lesson = Arc::clone(&self.lessons[attempt.ok_or_else(no_such_attempt)?.lesson]);
 
         let seat = self.changed_seat(id)?;
-        check_size(log, seat, &upload)?;
+        check_size(rules, seat, &upload)?;
         let Upload { number, splice, mut status } = upload;
 
         // A splice for another revision is a repeat, or comes too late.
@@ -172,7 +170,7 @@ impl Class {
         status.answers.retain(|step, _| *step < spec.steps.len() && spec.assessment.is_none());
         status.mistakes.retain(|index| *index < spec.wrong.len());
 
-        attempt.has_goals |= log < LogVersion::V3;
+        attempt.has_goals |= !rules.withholds_exam_goals;
         attempt.disclose(&status, is_teacher);
         if status.steps_done > attempt.status.steps_done {
             attempt.progress_at = now;
@@ -185,7 +183,7 @@ impl Class {
 
     pub(super) fn teacher_action(
         &mut self,
-        log: LogVersion,
+        rules: EventRules,
         now: u64,
         client: ClientId,
         action: TeacherAction,
@@ -222,7 +220,7 @@ impl Class {
                     _ => {}
                 }
 
-                self.order_seats(log, now, client, seats, &order);
+                self.order_seats(rules, now, client, seats, &order);
             }
             TeacherAction::Watch(watched) => {
                 let before = std::mem::replace(&mut teacher.watched, watched);
@@ -240,7 +238,7 @@ impl Class {
                 self.screen = screen;
                 self.broadcast_version = self.version;
             }
-            TeacherAction::Upload(seat, upload) => self.upload(log, now, seat, client, upload)?,
+            TeacherAction::Upload(seat, upload) => self.upload(rules, now, seat, client, upload)?,
             TeacherAction::End => {
                 self.ends_at = self.ends_at.min(now);
                 self.broadcast_version = self.version;
@@ -251,7 +249,7 @@ impl Class {
 
     fn order_seats(
         &mut self,
-        log: LogVersion,
+        rules: EventRules,
         now: u64,
         client: ClientId,
         seats: Option<Vec<SeatId>>,
@@ -259,7 +257,7 @@ impl Class {
     ) {
         let mut seats = seats.unwrap_or_else(|| self.seats.keys().copied().collect());
         if let Order::Lesson(lesson) = *order
-            && log >= LogVersion::V4
+            && rules.resumes_attempts
             && !self.starts_over(lesson, &seats)
         {
             // Only the seats that have nothing to resume begin a new attempt.
@@ -268,7 +266,7 @@ impl Class {
         for id in seats {
             self.order(now, client, id, order);
             if let Order::Instruct(Instruction::Fault(fault)) = order
-                && log >= LogVersion::V5
+                && rules.notes_dispatches
             {
                 self.note_dispatch(id, Subject::Fault(fault.clone()));
             }

@@ -14,8 +14,6 @@ use super::class::Class;
 use super::failures::Deed;
 use super::protocol::SeatId;
 use super::recovery::Stamp;
-use super::standing;
-use super::teacher_client::TeacherClient;
 
 /// A failure, a fault or a repair, as the server notes it at each seat that it was meant for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -79,7 +77,7 @@ pub struct Cost {
     pub seconds_without_pod: u64,
     pub seconds_without_changes: u64,
     pub has_lost_data: bool,
-    /// Whether the lab has found damage of any kind. A seat of podlab 0.6 does not say.
+    /// Whether the lab has found damage of any kind. An answer in an older log does not say.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub has_damage: Option<bool>,
     pub recovery: Recovery,
@@ -145,20 +143,6 @@ pub fn updated(
         answer.effect = follow(at, answer.effect);
     }
     Some(*answer)
-}
-
-/// The seats that the latest order was meant for, each with its answer to that one.
-#[must_use]
-pub fn latest(client: &TeacherClient) -> Vec<(SeatId, &Dispatch, Option<Effect>)> {
-    let present = || client.dispatches.iter().filter(|(id, _)| client.seats.contains_key(id));
-    let version = present().map(|(_, dispatch)| dispatch.version).max();
-
-    let seats = present().filter(|(_, dispatch)| Some(dispatch.version) == version);
-    let answered = seats.map(|(id, dispatch)| {
-        let answer = standing::at(client, *id).and_then(|standing| standing.answer);
-        (*id, dispatch, answer.filter(|it| Some(it.ticket) == dispatch.ticket).map(|it| it.effect))
-    });
-    answered.collect()
 }
 
 /// Tells a teacher about the seats that have changed after the version `since`.

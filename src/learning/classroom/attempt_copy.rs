@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_scenario::{Scenario, class_exam, load_stored};
 use podlab_session::Session;
-use podlab_session::attempt::{Attempt, KeyLayout, Recorder, Replay, Summary, with_layout};
+use podlab_session::attempt::{Attempt, Recorder, Replay, Summary, with_key_runs};
 
 use super::failures::Inbox;
 use super::handout::Disclosed;
@@ -48,9 +48,6 @@ pub struct AttemptCopy {
     trial: Option<Trial>,
     #[serde(skip)]
     has_dropped_input: bool,
-    /// What the server can read. It is saved, since a seat may go on without a connection.
-    #[serde(default)]
-    key_layout: KeyLayout,
 }
 
 /// What the client does with its copy.
@@ -92,12 +89,7 @@ pub enum Update {
 impl AttemptCopy {
     /// Merges a view into `slot`, or creates the copy there. `own` holds this client's IDs, the
     /// current one first.
-    pub(super) fn receive(
-        slot: &mut Option<Self>,
-        view: AttemptView,
-        own: &[ClientId],
-        key_layout: KeyLayout,
-    ) {
+    pub(super) fn receive(slot: &mut Option<Self>, view: AttemptView, own: &[ClientId]) {
         match slot {
             Some(copy) if copy.id == view.id => copy.merge(view, own),
             // Any other view answers a request about an attempt that was dropped meanwhile.
@@ -118,15 +110,10 @@ impl AttemptCopy {
                     has_new_texts: false,
                     trial: None,
                     has_dropped_input: false,
-                    key_layout,
                 };
                 slot.insert(copy).merge(view, own);
             }
             _ => {}
-        }
-
-        if let Some(copy) = slot {
-            copy.key_layout = key_layout;
         }
     }
 
@@ -277,12 +264,12 @@ impl AttemptCopy {
         if change.is_from_start {
             inputs.clear();
         }
-        *inputs += &with_layout(&change.inputs, self.key_layout);
+        *inputs += &with_key_runs(&change.inputs);
 
         if change.is_from_start {
             *joined_bytes = inputs.len();
         } else if inputs.len() - *joined_bytes > UNJOINED_BYTES_MAX {
-            let joined = with_layout(&inputs[*joined_bytes..], self.key_layout);
+            let joined = with_key_runs(&inputs[*joined_bytes..]);
             inputs.replace_range(*joined_bytes.., &joined);
             *joined_bytes = inputs.len();
         }

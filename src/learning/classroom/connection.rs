@@ -5,11 +5,10 @@ use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use podlab_session::attempt::KeyLayout;
-
 use super::course::Received;
-use super::programme::Wish;
+use super::protocol::Response;
 use super::recovery::{Known, Stamp};
+use super::version;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -72,17 +71,14 @@ pub(super) struct Connection {
     /// How many requests in a row have failed.
     failures: u32,
     refusal: Option<(Channel, String)>,
-    /// Whether the server does not know the secret. Nothing is sent any more.
+    /// Whether the server does not know the secret, or is older. Nothing is sent any more.
     pub is_rejected: bool,
-    /// What the server can read.
-    pub key_layout: KeyLayout,
     pub course: Option<Received>,
 }
 
 /// What a reply means for the client.
 pub(super) enum Outcome<V> {
-    /// The stamp is `None` if the server makes none.
-    View(V, Option<Stamp>),
+    View(V, Stamp),
     /// The class has lost something that the client has seen. The view is whole, and the action was
     /// not done.
     FellBack(V, Stamp),
@@ -94,20 +90,11 @@ pub(super) enum Outcome<V> {
     Failed,
 }
 
-/// A request, together with what the client knows of the class's history.
-#[derive(Serialize)]
-struct WithKnown<'r, R> {
-    #[serde(flatten)]
-    request: &'r R,
-    #[serde(flatten)]
-    known: &'r Known,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    wish: Option<&'r Wish>,
-}
-
+/// An answer of podlab 0.9 or earlier, whose server does not check the client's version.
 #[derive(Deserialize)]
-struct Stamped {
-    stamp: Stamp,
+struct OlderView {
+    #[serde(rename = "version")]
+    _version: u64,
 }
 
 /// Both channels fail once when a replica of the server ends. That is not worth a message.
@@ -125,7 +112,6 @@ impl Connection {
             failures: 0,
             refusal: None,
             is_rejected: false,
-            key_layout: KeyLayout::default(),
             course: None,
         }
     }
@@ -135,18 +121,8 @@ impl Connection {
     }
 
     pub(super) fn send(&mut self, channel: Channel, request: &impl Serialize) {
-        self.post(channel, request, None);
-    }
-
-    /// The request has no action, since the wish takes its place.
-    pub(super) fn send_wish(&mut self, request: &impl Serialize, wish: &Wish) {
-        self.post(Channel::Action, request, Some(wish));
-    }
-
-    fn post(&mut self, channel: Channel, request: &impl Serialize, wish: Option<&Wish>) {
         self.is_busy[channel as usize] = true;
-        let body = serde_json::to_string(&WithKnown { request, known: &self.known, wish })
-            .expect("all keys are strings or numbers");
+        let body = serde_json::to_string(request).expect("all keys are strings or numbers");
         self.transport.send(Call { channel, path: self.path, secret: self.secret.clone(), body });
     }
 
@@ -158,10 +134,14 @@ impl Connection {
         }
 
         let outcome = match (status, serde_json::from_str(&body)) {
-            (200, Ok(view)) => {
+            (200, Ok(Response { view, stamp })) => {
                 self.refusal.take_if(|(refused, _)| *refused == channel);
-                let stamped = serde_json::from_str::<Stamped>(&body).ok();
-                self.order_by_stamp(view, stamped.map(|stamped| stamped.stamp))
+                self.order_by_stamp(view, stamp)
+            }
+            (200, Err(_)) if serde_json::from_str::<OlderView>(&body).is_ok() => {
+                self.is_rejected = true;
+                self.refusal = Some((channel, version::older_server("podlab 0.9 or earlier")));
+                Outcome::Refused
             }
             // These statuses would be the same on a retry. Others, like 429 and 503, may pass.
             (400 | 401 | 410 | 413, _) => {
@@ -179,33 +159,25 @@ impl Connection {
     }
 
     /// Compares a view with the last one that the client has taken.
-    fn order_by_stamp<V>(&mut self, view: V, stamp: Option<Stamp>) -> Outcome<V> {
-        let Some(stamp) = stamp else { return Outcome::View(view, None) };
+    fn order_by_stamp<V>(&mut self, view: V, stamp: Stamp) -> Outcome<V> {
         if !stamp.has_fallen_back && self.known.mark.is_some_and(|mark| !stamp.follows(mark)) {
             return Outcome::Overtaken;
         }
 
         self.known.mark = Some(stamp.mark);
         Received::update(&mut self.course, &stamp);
-        self.key_layout = KeyLayout::of_version(stamp.attempt_version);
         if stamp.has_fallen_back {
             // The answer to a request that is still under way may refer to the lost history.
             self.is_outdated = self.is_busy;
             return Outcome::FellBack(view, stamp);
         }
-        Outcome::View(view, Some(stamp))
+        Outcome::View(view, stamp)
     }
 
     /// After a failure a poll asks for the whole view, which comes at once and shows that the
     /// server is back.
     pub(super) fn since(&self, version: u64) -> u64 {
         if self.failures > 0 { 0 } else { version }
-    }
-
-    /// A server ignores the fields that it does not know, so only the client can tell.
-    pub(super) fn note_old_server(&mut self) {
-        let message = "The class's server is too old for this. Upgrade its podlab.";
-        self.refusal = Some((Channel::Action, message.to_owned()));
     }
 
     pub(super) fn problem(&self) -> Option<Problem> {

@@ -4,9 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
 
-use super::protocol::SeatId;
 use super::seat_client::SeatClient;
-use super::teacher_client::TeacherClient;
 
 /// The server counts whole seconds, and a smaller correction would only make the clock stutter.
 const DRIFT_MICROS_MAX: u64 = 1_500_000;
@@ -54,10 +52,4 @@ impl Countdown {
         let kept = own.filter(|own| told > 0 && own.abs_diff(told) <= DRIFT_MICROS_MAX);
         Self { left: SimDuration::from_micros(kept.unwrap_or(told)), extra_seconds, is_paused }
     }
-}
-
-/// For the teacher's list: the time that a seat has left in its exam.
-#[must_use]
-pub fn seconds_left_at(client: &TeacherClient, seat: SeatId) -> Option<u64> {
-    client.deadlines.get(&seat).map(|deadline| deadline.seconds_left(client.class.now))
 }

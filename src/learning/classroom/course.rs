@@ -7,8 +7,6 @@ use podlab_scenario::course::{Course, Reader};
 
 use super::class::Class;
 use super::recovery::Stamp;
-use super::seat_client::SeatClient;
-use super::teacher_client::TeacherClient;
 
 /// Each text is a `course.yaml` that names no other file.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,18 +57,7 @@ impl Received {
     }
 
     /// The lessons can be played without a course that this podlab cannot read.
-    fn course(&self) -> Option<&'static Course> {
+    pub(super) fn course(&self) -> Option<&'static Course> {
         self.course.as_ref().ok().copied()
     }
-}
-
-#[must_use]
-pub fn of_seat(client: &SeatClient) -> Option<&'static Course> {
-    client.connection.course.as_ref()?.course()
-}
-
-/// It has the notes for the trainer.
-#[must_use]
-pub fn of_teacher(client: &TeacherClient) -> Option<&'static Course> {
-    client.connection.course.as_ref()?.course()
 }

@@ -15,7 +15,7 @@ use super::graded::Graded;
 use super::guests::Merge;
 use super::handout::ClassLesson;
 use super::papers::Papers;
-use super::programme::{Pace, Wish};
+use super::programme::Pace;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatAction, SeatId, TeacherAction};
 use super::recovery::{Receipt, SentLesson};
 use super::roster::Person;
@@ -25,7 +25,7 @@ use super::standing::Standing;
 use super::weights::Weights;
 
 /// The names of the variants and of their fields are stored, so they cannot change. A new variant
-/// needs a new [`LogVersion`].
+/// needs a new [`LogVersion`](crate::stored::LogVersion).
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Event {
@@ -79,7 +79,7 @@ pub enum Event {
 
     // What a server finds.
     Graded(AttemptId, Box<Graded>),
-    /// Version 1 of the log has this in place of [`Event::Graded`].
+    /// No server writes this any more. Version 1 of the log has it in place of [`Event::Graded`].
     Replayed {
         id: AttemptId,
         is_finished: bool,
@@ -89,8 +89,7 @@ pub enum Event {
     TimeUp,
 
     // Repairs after the database has fallen back to an older copy. Making one twice does no harm.
-    /// Uses up the version and the seats' numbers that the lost state had. Clients that know no
-    /// marks take only higher versions.
+    /// Uses up the version and the seats' numbers that the lost state had.
     Skip {
         version: u64,
         seat_numbers: usize,
@@ -109,22 +108,19 @@ pub enum Event {
     },
 }
 
-/// The version of a row of the log. An event has to have the effect that it had for the server that
-/// wrote it, since later events build on that. For example, an upload that was refused as too large
-/// stays refused although the limit has been raised.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum LogVersion {
-    V1 = 1,
-    V2,
-    V3,
-    V4,
-    V5,
-    V6,
-}
-
-impl LogVersion {
-    pub const ALL: [Self; 6] = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5, Self::V6];
-    pub const CURRENT: Self = Self::V6;
+/// The rules of the server that wrote an event. The event has to keep the effect that it had there,
+/// since later events build on that. For example, an upload that was refused as too large stays
+/// refused although the limit has been raised.
+#[derive(Clone, Copy, Debug)]
+pub struct EventRules {
+    /// For all attempts of a seat together.
+    pub(super) seat_bytes_max: usize,
+    /// Whether the goals of an exam stay on the server.
+    pub(super) withholds_exam_goals: bool,
+    /// Whether a seat that is sent a lesson again continues its attempt.
+    pub(super) resumes_attempts: bool,
+    /// Whether an attempt keeps the last failure that it was sent, to collect the answer.
+    pub(super) notes_dispatches: bool,
 }
 
 #[must_use]
@@ -139,27 +135,10 @@ pub(super) fn no_such_attempt() -> Refusal {
     Refusal::new(400, "There is no such attempt.")
 }
 
-pub(super) fn not_yours() -> Refusal {
-    Refusal::new(400, "You are not allowed to do this.")
-}
-
 impl Event {
-    /// The event that a request of the seat, or without one of the teacher, asks for.
-    ///
-    /// # Errors
-    /// When it is the other's to ask for.
-    pub fn of_wish(wish: Wish, seat: Option<SeatId>) -> Result<Self, Refusal> {
-        match (wish, seat) {
-            (Wish::Open { lesson, after }, Some(seat)) => Ok(Self::Open { seat, lesson, after }),
-            (Wish::Pace(pace), None) => Ok(Self::Pace(pace)),
-            (Wish::Release(exam), None) => Ok(Self::Release(exam)),
-            _ => Err(not_yours()),
-        }
-    }
-
     /// # Errors
     /// Why the event has no effect.
-    pub fn apply(self, class: &mut Class, now: u64, log: LogVersion) -> Result<(), Refusal> {
+    pub fn apply(self, class: &mut Class, now: u64, rules: EventRules) -> Result<(), Refusal> {
         class.version += 1;
         match self {
             Self::Joined { name, secret, nonce, seats_max } => {
@@ -171,7 +150,7 @@ impl Event {
             Self::Seen(seat) => class.changed_seat(seat)?.set_seen(now),
             Self::Seat(seat, client, action) => {
                 class.changed_seat(seat)?.set_seen(now);
-                class.seat_action(log, now, seat, client, action)?;
+                class.seat_action(rules, now, seat, client, action)?;
             }
             Self::Standing(id, standing) => class.keep_standing(id, standing)?,
             Self::Open { seat, lesson, after } => {
@@ -179,14 +158,14 @@ impl Event {
                 class.drop_message(seat);
             }
 
-            Self::Teacher(client, action) => class.teacher_action(log, now, client, action)?,
+            Self::Teacher(client, action) => class.teacher_action(rules, now, client, action)?,
             Self::Pace(pace) => {
                 class.rules.pace = pace;
                 class.announce_programme();
             }
             Self::Release(exam) => class.release(exam)?,
             Self::Grant(teacher, grant) => class.grant(now, teacher, grant)?,
-            Self::Failure(teacher, order) => class.send_failure(log, now, teacher, order)?,
+            Self::Failure(teacher, order) => class.send_failure(rules, now, teacher, order)?,
             Self::Merge(merge) => class.merge(now, merge)?,
             Self::Post(post) => class.post(now, post),
             Self::ExtendTo(ends_at) => class.extend(now, ends_at)?,

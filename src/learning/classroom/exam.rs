@@ -40,8 +40,8 @@ impl SeatAttempt {
     /// Gives the seat the goals and answers of its exam.
     pub(super) fn release_answers(&mut self) {
         let is_news = !std::mem::replace(&mut self.disclosed.debrief, true);
-        // The seat has to play its inputs again, to see what they have reached. Every release of
-        // podlab does so when it finds that somebody else has written the attempt.
+        // The seat has to play its inputs again, to see what they have reached. It
+        // does so when it finds that somebody else has written the attempt.
         if is_news && !self.has_goals {
             self.transcript.revision += 1;
             self.author = Some(SERVER);

@@ -9,7 +9,7 @@ use podlab_scenario::catch_up::CatchUp;
 use super::answers::{Answer, Subject};
 use super::attempt_copy::AttemptCopy;
 use super::class::Class;
-use super::event::LogVersion;
+use super::event::EventRules;
 use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
 use super::recovery::Stamp;
 
@@ -98,7 +98,7 @@ pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: AttemptId) {
 impl Class {
     pub(super) fn send_failure(
         &mut self,
-        log: LogVersion,
+        rules: EventRules,
         now: u64,
         by: ClientId,
         order: FailureOrder,
@@ -134,7 +134,7 @@ impl Class {
             attempt.failures.push(SentDeed { deed: order.deed.clone(), revision });
         }
         if let Intervention::Lab(deed) = order.deed
-            && log >= LogVersion::V5
+            && rules.notes_dispatches
         {
             for id in meant {
                 self.note_dispatch(id, Subject::Lab(deed.clone()));

@@ -9,10 +9,8 @@ use podlab_session::grade::{GoalResult, Grade};
 
 use super::class::{Class, SeatAttempt};
 use super::event::no_such_attempt;
-use super::protocol::{AttemptId, Refusal, SeatId, Status};
+use super::protocol::{AttemptId, Refusal, Status};
 use super::recovery::Stamp;
-use super::seat_client::SeatClient;
-use super::teacher_client::TeacherClient;
 use super::transcript::Position;
 
 /// What a replay has found.
@@ -46,22 +44,10 @@ pub enum Lag {
     Inputs,
 }
 
-/// The points that the results have for the seat's attempt, once it may know them.
-#[must_use]
-pub fn counted_points(client: &SeatClient) -> Option<u32> {
-    client.counted_points
-}
-
 pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: AttemptId) {
     let attempt = class.attempt(id).filter(|attempt| attempt.disclosed.debrief);
     let graded = attempt.and_then(SeatAttempt::graded).filter(|graded| graded.grade.finished);
     stamp.counted_points = graded.map(|graded| graded.grade.points);
-}
-
-/// Whether the seat's `steps_done` means nothing, because the replay of its exam has failed.
-#[must_use]
-pub fn is_progress_unknown(client: &TeacherClient, seat: SeatId) -> bool {
-    client.unknown_progress.contains(&seat)
 }
 
 /// Tells a teacher about the seats that have changed after the version `since`.

@@ -9,8 +9,6 @@ use podlab_session::attempt::last_work;
 use super::class::{Class, SeatAttempt};
 use super::protocol::{Refusal, SeatId};
 use super::recovery::Stamp;
-use super::seat_client::SeatClient;
-use super::teacher_client::TeacherClient;
 
 /// The field `merge` of a teacher's request. It names both by their secrets, since the person may
 /// have no seat yet.
@@ -22,17 +20,6 @@ pub struct Merge {
 
 /// The names of the people on the roster, by their secrets.
 pub type Enrolled = SortedMap<String, String>;
-
-/// The roster, as the teacher's app knows it.
-#[must_use]
-pub fn enrolled(client: &TeacherClient) -> &Enrolled {
-    &client.enrolled
-}
-
-#[must_use]
-pub fn is_guest(client: &SeatClient) -> bool {
-    client.is_guest
-}
 
 /// Tells a seat whether it is a guest.
 pub fn stamp_for_seat(stamp: &mut Stamp, class: &Class, id: SeatId) {

@@ -9,9 +9,7 @@ use serde_json::{Value, json};
 use podlab_model::yaml;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::{
-    Language, Scenario, Text, class_exam, load_stored, narration, notes, paper, pause,
-};
+use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, notes, paper};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
 /// What a seat has in place of an expression that is withheld.
@@ -97,7 +95,7 @@ impl ClassLesson {
         format!("{document:#}")
     }
 
-    /// The handout as podlab 0.3 made it, for the attempts that were begun with one.
+    /// For the attempts that were begun before exams withheld their goals.
     pub(super) fn handout_with_goals(&self, disclosed: &Disclosed) -> String {
         format!("{:#}", self.without_texts(disclosed))
     }
@@ -105,8 +103,6 @@ impl ClassLesson {
     /// The document without its solutions, and without the texts that are not disclosed.
     fn without_texts(&self, disclosed: &Disclosed) -> Value {
         let mut document = self.document.clone();
-        pause::move_to_labels(&mut document);
-        narration::move_to_labels(&self.scenario, &mut document);
         let spec = &mut document["spec"];
         // Even an empty list would make a lesson of an experiment.
         if !is_stepless(&self.scenario) {

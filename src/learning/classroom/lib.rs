@@ -8,7 +8,7 @@
 //! seat is sent holds nothing that it has not [asked for or earned](handout). No clock, disk or
 //! socket is used here, so the clients run in a browser too.
 //!
-//! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `actions`, `view`,
+//! Reading order: [`protocol`], [`version`], [`transcript`]; for the server [`class`], [`event`], [`stored`], `actions`, `view`,
 //! [`handout`], `exam`, [`graded`]; for the app [`connection`], [`attempt_copy`], [`trial`], [`seat_client`],
 //! [`teacher_client`]; for both [`programme`], [`recovery`]; for a course [`arrangements`],
 //! [`roster`], [`guests`], [`failures`], [`schedule`], [`weights`], [`sitting`], [`papers`], [`countdown`];
@@ -20,7 +20,6 @@ pub mod arrangements;
 pub mod attempt_copy;
 pub mod blackboard;
 pub mod class;
-pub mod compat;
 pub mod connection;
 pub mod countdown;
 pub mod course;
@@ -41,8 +40,10 @@ pub mod scoreboard;
 pub mod seat_client;
 pub mod sitting;
 pub mod standing;
+pub mod stored;
 pub mod teacher_client;
 pub mod transcript;
 pub mod trial;
+pub mod version;
 mod view;
 pub mod weights;

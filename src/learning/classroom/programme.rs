@@ -1,9 +1,5 @@
 //! The lessons of a class, and the way of a seat through them: at whose pace, which text of an
 //! edited lesson, and when an exam is explained.
-//!
-//! Like [`recovery`](super::recovery), this travels beside the fields of the
-//! [`protocol`](super::protocol): a [`Wish`] with a request, and a [`ProgrammeView`] with an
-//! answer.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -46,18 +42,6 @@ impl Default for Rules {
     fn default() -> Self {
         Self { pace: Pace::Teacher, pass_mark: DEFAULT_PASS_MARK, released: BTreeSet::new() }
     }
-}
-
-/// What a client asks for, as the field `wish` of a request. Asking twice does no harm.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub enum Wish {
-    /// Of a seat: to leave its attempt with the number `after` for this lesson.
-    Open { lesson: usize, after: usize },
-    /// Of the teacher.
-    Pace(Pace),
-    /// Of the teacher: the seats may read the answers of the exam with this name.
-    Release(String),
 }
 
 /// The programme as a client sees it.

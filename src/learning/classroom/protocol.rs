@@ -8,15 +8,18 @@ use serde::{Deserialize, Serialize};
 use podlab_scenario::{GoalState, Lesson};
 use podlab_session::Fault;
 
+use super::blackboard::Post;
+use super::failures::FailureOrder;
+use super::guests::Merge;
 use super::handout::Disclosed;
+use super::programme::Pace;
+use super::recovery::{Known, Stamp};
+use super::sitting::Grant;
+use super::standing::Standing;
 use super::transcript::{Delta, Position, Splice};
 
-/// Only the same version replays the same inputs to the same history.
+/// Only the same version replays the same inputs to the same history, so every request names it.
 pub const PODLAB_VERSION: &str = env!("CARGO_PKG_VERSION");
-/// What the releases before this one call themselves; up to 0.3 that is 0.1.0. They may join a
-/// class, since its server reads all that they write.
-pub const EARLIER_PODLAB_VERSIONS: [&str; 7] =
-    ["0.1.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"];
 
 pub const JOIN_PATH: &str = "api/join";
 pub const SEAT_PATH: &str = "api/seat";
@@ -33,7 +36,7 @@ pub struct JoinRequest {
     pub name: String,
     /// Random. A request that is repeated with it gets the same seat.
     pub nonce: String,
-    pub podlab: Option<String>,
+    pub podlab: String,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -41,14 +44,59 @@ pub struct JoinResponse {
     pub secret: String,
 }
 
-/// Without an action, the server answers when the view has changed, or after 20 seconds.
+/// Without an action or a plea, the server answers when the view has changed, or after 20 seconds.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Request<A> {
+pub struct Request<A, P> {
+    pub podlab: String,
     pub client: ClientId,
     /// The version of the view that the client has; 0 for none.
     pub since: u64,
     pub have: Option<AttemptCursor>,
+    #[serde(default)]
+    pub known: Known,
+    /// It is written to the log as it is.
     pub action: Option<A>,
+    /// The server decides which event it makes, if any.
+    pub plea: Option<P>,
+}
+
+pub type SeatRequest = Request<SeatAction, SeatPlea>;
+pub type TeacherRequest = Request<TeacherAction, TeacherPlea>;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum SeatPlea {
+    /// At its own pace: leaves the attempt with the number `after` for this lesson.
+    Open { lesson: usize, after: usize },
+    /// Goes with an upload.
+    Standing(Standing),
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub enum TeacherPlea {
+    Pace(Pace),
+    /// The seats may read the answers of the exam with this name.
+    Release(String),
+    Grant(Grant),
+    Failure(FailureOrder),
+    Merge(Merge),
+    ExtendTo(u64),
+    Post(Post),
+    /// The built-in lesson with this name joins the programme. It is then sent to the seats.
+    AddLesson {
+        name: String,
+        #[serde(skip)]
+        seats: Option<Vec<SeatId>>,
+    },
+    Scoreboard,
+}
+
+/// The server's answer to a [`Request`].
+#[derive(Serialize, Deserialize)]
+pub struct Response<V> {
+    pub view: V,
+    pub stamp: Stamp,
 }
 
 /// How much of an attempt a client has.

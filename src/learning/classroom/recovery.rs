@@ -4,9 +4,6 @@
 //! shows that something was lost. A [`Mark`] does. Every answer has a [`Stamp`], and every request
 //! the mark of the last answer. A server that does not find that mark in the class's history does
 //! not act on the request: it repairs the class with an [`Event`] and answers with a whole view.
-//!
-//! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and
-//! servers without it do not look.
 
 use std::ops::Not;
 use std::sync::Arc;
@@ -14,7 +11,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::SortedMap;
-use podlab_session::attempt::{self, scenario_hash};
+use podlab_session::attempt::scenario_hash;
 
 use super::answers::Dispatch;
 use super::blackboard::Blackboard;
@@ -75,7 +72,7 @@ pub struct SentLesson {
     pub(super) lesson: usize,
 }
 
-/// What a client adds to a request.
+/// What a client knows of the class's history.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Known {
@@ -84,7 +81,7 @@ pub struct Known {
     pub sent_lesson: Option<SentLesson>,
 }
 
-/// What the server adds to a view, as its field `stamp`.
+/// What the server adds to a view.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Stamp {
@@ -98,10 +95,6 @@ pub struct Stamp {
     pub receipt: Option<SignedReceipt>,
     /// For a teacher: the last of its orders that the class has.
     pub(super) last_serial: u64,
-    /// The latest version of attempts that the server can grade. Servers that do not say so know
-    /// no runs of keys.
-    #[serde(default)]
-    pub(super) attempt_version: u32,
     /// Unless the client has it as it is now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub programme: Option<ProgrammeView>,
@@ -233,7 +226,6 @@ impl Class {
             has_fallen_back: known.mark.is_some_and(|mark| !self.has_passed(mark)),
             receipt: None,
             last_serial: self.teachers.get(&client).map_or(0, |teacher| teacher.last_serial),
-            attempt_version: attempt::VERSION,
             programme: None,
             course: None,
             exam_clock: None,

@@ -3,12 +3,16 @@
 
 use serde::{Deserialize, Serialize};
 
+use podlab_scenario::course::Course;
+
 use super::attempt_copy::AttemptCopy;
 use super::blackboard::BlackboardCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
 use super::countdown::Countdown;
-use super::programme::{ProgrammeView, Wish};
-use super::protocol::{ClientId, Request, SEAT_PATH, SeatAction, SeatState, SeatView};
+use super::programme::ProgrammeView;
+use super::protocol::{
+    ClientId, PODLAB_VERSION, SEAT_PATH, SeatAction, SeatPlea, SeatRequest, SeatState, SeatView,
+};
 use super::recovery::{Known, SignedReceipt, Stamp};
 use super::standing::Standing;
 use super::trial::StartTrialProcess;
@@ -41,14 +45,6 @@ struct WantedLesson {
     lesson: usize,
     after: usize,
     is_sent: bool,
-}
-
-#[derive(Serialize)]
-struct WithStanding<'c> {
-    #[serde(flatten)]
-    request: Request<SeatAction>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    standing: Option<&'c Standing>,
 }
 
 /// What a device keeps of its seat; `docs/reference/formats.md` describes it.
@@ -178,13 +174,10 @@ impl SeatClient {
             }
 
             match outcome {
-                // Without a stamp, only the version tells whether the view has been overtaken.
-                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
-                    self.merge(view, stamp);
-                }
+                Outcome::View(view, stamp) => self.merge(view, stamp),
                 Outcome::FellBack(view, stamp) => {
                     self.recover(&view, stamp.receipt.as_ref());
-                    self.merge(view, Some(stamp));
+                    self.merge(view, stamp);
                 }
                 _ => {}
             }
@@ -196,28 +189,20 @@ impl SeatClient {
         has_news
     }
 
-    fn merge(&mut self, view: SeatView, mut stamp: Option<Stamp>) {
-        if let Some(programme) = stamp.as_mut().and_then(|stamp| stamp.programme.take()) {
+    fn merge(&mut self, view: SeatView, mut stamp: Stamp) {
+        if let Some(programme) = stamp.programme.take() {
             self.programme = programme;
         }
 
-        self.is_guest = stamp.as_ref().is_some_and(|stamp| stamp.is_guest);
-        let clock = stamp.as_ref().and_then(|stamp| stamp.exam_clock);
-        self.countdown = clock.map(|clock| Countdown::corrected(self.countdown, clock));
-        if let Some(stamp) = &stamp {
-            self.counted_points = stamp.counted_points;
-            self.blackboard.receive(stamp);
-        }
+        self.is_guest = stamp.is_guest;
+        self.countdown = stamp.exam_clock.map(|clock| Countdown::corrected(self.countdown, clock));
+        self.counted_points = stamp.counted_points;
+        self.blackboard.receive(&stamp);
 
         let is_claimed = view.attempt.writer == Some(self.ids[0]);
         let id = view.attempt.id;
-        AttemptCopy::receive(
-            &mut self.attempt,
-            view.attempt,
-            &self.ids,
-            self.connection.key_layout,
-        );
-        if let Some((attempt, stamp)) = self.attempt.as_mut().filter(|it| it.id == id).zip(stamp) {
+        AttemptCopy::receive(&mut self.attempt, view.attempt, &self.ids);
+        if let Some(attempt) = self.attempt.as_mut().filter(|attempt| attempt.id == id) {
             attempt.failures.receive(stamp.failures);
             if stamp.receipt.is_some() {
                 self.connection.known.receipt = stamp.receipt;
@@ -264,7 +249,15 @@ impl SeatClient {
 
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
         let since = if have.is_some() { self.connection.since(self.version) } else { 0 };
-        let request = Request { client: self.ids[0], since, have, action: None };
+        let request = SeatRequest {
+            podlab: PODLAB_VERSION.to_owned(),
+            client: self.ids[0],
+            since,
+            have,
+            known: self.connection.known.clone(),
+            action: None,
+            plea: None,
+        };
         if self.connection.is_free(Channel::Poll) && !self.wants_claim && self.attempt.is_some() {
             self.connection.send(Channel::Poll, &request);
         }
@@ -287,13 +280,35 @@ impl SeatClient {
             && action.is_none()
         {
             wanted.is_sent = true;
-            let wish = Wish::Open { lesson: wanted.lesson, after: wanted.after };
-            self.connection.send_wish(&request, &wish);
+            let plea = Some(SeatPlea::Open { lesson: wanted.lesson, after: wanted.after });
+            self.connection.send(Channel::Action, &SeatRequest { plea, ..request });
         } else if action.is_some() || self.attempt.is_none() {
             let is_upload = matches!(action, Some(SeatAction::Upload(_)));
-            let standing = self.standing.as_ref().filter(|_| is_upload);
-            let request = Request { action, ..request };
-            self.connection.send(Channel::Action, &WithStanding { request, standing });
+            let plea = self.standing.clone().filter(|_| is_upload).map(SeatPlea::Standing);
+            self.connection.send(Channel::Action, &SeatRequest { action, plea, ..request });
         }
+    }
+
+    /// The points that the results have for the seat's attempt, once it may know them.
+    #[must_use]
+    pub fn counted_points(&self) -> Option<u32> {
+        self.counted_points
+    }
+
+    /// Sets what goes with the next uploads. Returns whether it is worth an upload of its own, which a
+    /// cost that only grows is not.
+    pub fn report_standing(&mut self, standing: Standing) -> bool {
+        let outline = standing.in_outline();
+        self.standing.replace(standing).is_none_or(|before| before.in_outline() != outline)
+    }
+
+    #[must_use]
+    pub fn is_guest(&self) -> bool {
+        self.is_guest
+    }
+
+    #[must_use]
+    pub fn course(&self) -> Option<&'static Course> {
+        self.connection.course.as_ref()?.course()
     }
 }

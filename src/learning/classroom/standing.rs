@@ -11,10 +11,8 @@ use podlab_scenario::{Lesson, Unmet, board};
 use super::answers::Answer;
 use super::class::{Class, SeatAttempt};
 use super::event::{Event, no_such_attempt};
-use super::protocol::{AttemptId, Refusal, Request, SeatAction, SeatId};
+use super::protocol::{AttemptId, Refusal, SeatAction, SeatId, SeatRequest};
 use super::recovery::Stamp;
-use super::seat_client::SeatClient;
-use super::teacher_client::TeacherClient;
 
 const COMMAND_CHARACTERS_MAX: usize = 200;
 
@@ -73,18 +71,13 @@ impl Standing {
         Self { step, obstacle, command: one_line(command), answer, survived }
     }
 
-    fn in_outline(&self) -> Self {
+    pub(super) fn in_outline(&self) -> Self {
         Self { answer: self.answer.map(Answer::in_outline), ..self.clone() }
     }
 
     /// `None` unless it has come with an upload of the seat's writer, and is news.
     #[must_use]
-    pub fn into_event(
-        mut self,
-        class: &Class,
-        id: SeatId,
-        request: &Request<SeatAction>,
-    ) -> Option<Event> {
+    pub fn into_event(mut self, class: &Class, id: SeatId, request: &SeatRequest) -> Option<Event> {
         let Some(SeatAction::Upload(upload)) = &request.action else { return None };
         let seat = class.seats.get(&id).filter(|it| it.writer() == Some(request.client))?;
         let number = seat.present_number(upload.number);
@@ -118,19 +111,6 @@ pub fn step_of(attempt: &SeatAttempt) -> usize {
 #[must_use]
 pub fn survived_by(attempt: &SeatAttempt) -> Option<&[usize]> {
     attempt.standing.as_ref()?.survived.as_deref()
-}
-
-/// Sets what goes with the next uploads. Returns whether it is worth an upload of its own, which a
-/// cost that only grows is not.
-pub fn report(client: &mut SeatClient, standing: Standing) -> bool {
-    let outline = standing.in_outline();
-    client.standing.replace(standing).is_none_or(|before| before.in_outline() != outline)
-}
-
-/// `None` for a seat that has not said it, as those of podlab 0.4 do not.
-#[must_use]
-pub fn at(client: &TeacherClient, seat: SeatId) -> Option<&Standing> {
-    client.standings.get(&seat)
 }
 
 /// Tells a teacher about the seats that have changed after the version `since`.

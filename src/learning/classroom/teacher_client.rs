@@ -8,19 +8,20 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::{Sort, SortedMap, SortedSet};
+use podlab_scenario::course::Course;
 use podlab_scenario::{Scenario, load_stored};
 
-use super::answers::Dispatch;
+use super::answers::{Dispatch, Effect};
 use super::attempt_copy::AttemptCopy;
 use super::blackboard::{BlackboardCopy, Post};
 use super::class::AWAY_SECONDS;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
 use super::failures::{FailureOrder, Intervention};
 use super::guests::{Enrolled, Merge};
-use super::programme::{ProgrammeView, Wish};
+use super::programme::{Pace, ProgrammeView};
 use super::protocol::{
-    ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH,
-    TeacherAction, TeacherView,
+    ClassState, ClientId, Order, PODLAB_VERSION, SeatId, SeatRow, SharedScreen, TEACHER_PATH,
+    TeacherAction, TeacherPlea, TeacherRequest, TeacherView,
 };
 use super::recovery::{SentLesson, Stamp};
 use super::scoreboard::Scoreboard;
@@ -43,8 +44,8 @@ pub struct TeacherClient {
     /// The first is sent until the server has answered.
     queue: VecDeque<TeacherAction>,
     /// They are sent in the same way, whenever `queue` is empty.
-    wishes: VecDeque<Plea>,
-    is_wish_under_way: bool,
+    pleas: VecDeque<TeacherPlea>,
+    is_plea_under_way: bool,
     watched: Option<SeatId>,
     /// The orders so far, which may have to be sent again after a loss.
     orders: Vec<SentOrder>,
@@ -96,33 +97,6 @@ struct SentOrder {
     order: Order,
 }
 
-/// What a request has in place of an action.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-enum Plea {
-    Wish(Wish),
-    Grant(Grant),
-    Failure(FailureOrder),
-    Merge(Merge),
-    ExtendTo(u64),
-    Post(Post),
-    /// The built-in lesson with this name joins the programme. It is then sent to the seats.
-    AddLesson {
-        name: String,
-        #[serde(skip)]
-        seats: Option<Vec<SeatId>>,
-    },
-    Scoreboard {},
-}
-
-#[derive(Serialize)]
-struct WithPlea<'r, R> {
-    #[serde(flatten)]
-    request: &'r R,
-    #[serde(flatten)]
-    plea: &'r Plea,
-}
-
 enum Held {
     Order(Order),
     Watch,
@@ -138,45 +112,6 @@ pub enum Need {
     Finished,
 }
 
-/// Gives these seats, or all, more time in the exam that they are taking.
-pub fn give_extra_time(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, minutes: u32) {
-    client.serial += 1;
-    client.wishes.push_back(Plea::Grant(Grant { serial: client.serial, seats, minutes }));
-}
-
-/// Sends a failure of the lab, or the way to a step, to these seats or to all.
-pub fn intervene(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, deed: Intervention) {
-    client.serial += 1;
-    client.wishes.push_back(Plea::Failure(FailureOrder { serial: client.serial, seats, deed }));
-}
-
-/// Changes the blackboard.
-pub fn post(client: &mut TeacherClient, post: Post) {
-    client.wishes.push_back(Plea::Post(post));
-}
-
-/// Adds a built-in lesson to the programme, and sends it to these seats or to all.
-pub fn add_lesson(client: &mut TeacherClient, seats: Option<Vec<SeatId>>, name: String) {
-    client.wishes.push_back(Plea::AddLesson { name, seats });
-}
-
-/// Asks for the [`Scoreboard`] as it is now.
-pub fn request_scoreboard(client: &mut TeacherClient) {
-    client.scoreboard = None;
-    client.wishes.push_back(Plea::Scoreboard {});
-}
-
-/// Gives a guest's work to a person on the roster.
-pub fn merge_seats(client: &mut TeacherClient, merge: Merge) {
-    client.wishes.push_back(Plea::Merge(merge));
-}
-
-/// Moves the end of the class later. A class that has ended is open for that long from now.
-pub fn extend_class(client: &mut TeacherClient, hours: u32) {
-    let from = client.class.ends_at.max(client.class.now);
-    client.wishes.push_back(Plea::ExtendTo(from + 3_600 * u64::from(hours)));
-}
-
 impl TeacherClient {
     #[must_use]
     pub fn new(transport: Box<dyn Transport>, id: ClientId, secret: String) -> Self {
@@ -186,8 +121,8 @@ impl TeacherClient {
             version: 0,
             serial: 0,
             queue: VecDeque::new(),
-            wishes: VecDeque::new(),
-            is_wish_under_way: false,
+            pleas: VecDeque::new(),
+            is_plea_under_way: false,
             programme: ProgrammeView::default(),
             watched: None,
             orders: Vec::new(),
@@ -268,8 +203,56 @@ impl TeacherClient {
         self.queue.push_back(TeacherAction::End);
     }
 
-    pub fn wish(&mut self, wish: Wish) {
-        self.wishes.push_back(Plea::Wish(wish));
+    pub fn set_pace(&mut self, pace: Pace) {
+        self.pleas.push_back(TeacherPlea::Pace(pace));
+    }
+
+    /// Lets the seats read the answers of the exam with this name.
+    pub fn release_answers(&mut self, exam: String) {
+        self.pleas.push_back(TeacherPlea::Release(exam));
+    }
+
+    /// Adds a built-in lesson to the programme, and sends it to these seats or to all.
+    pub fn add_lesson(&mut self, seats: Option<Vec<SeatId>>, name: String) {
+        self.pleas.push_back(TeacherPlea::AddLesson { name, seats });
+    }
+
+    /// Gives a guest's work to a person on the roster.
+    pub fn merge_seats(&mut self, merge: Merge) {
+        self.pleas.push_back(TeacherPlea::Merge(merge));
+    }
+
+    /// Asks for the [`Scoreboard`] as it is now.
+    pub fn request_scoreboard(&mut self) {
+        self.scoreboard = None;
+        self.pleas.push_back(TeacherPlea::Scoreboard);
+    }
+
+    /// Moves the end of the class later. A class that has ended is open for that long from now.
+    pub fn extend_class(&mut self, hours: u32) {
+        let from = self.class.ends_at.max(self.class.now);
+        self.pleas.push_back(TeacherPlea::ExtendTo(from + 3_600 * u64::from(hours)));
+    }
+
+    /// Gives these seats, or all, more time in the exam that they are taking.
+    pub fn give_extra_time(&mut self, seats: Option<Vec<SeatId>>, minutes: u32) {
+        self.serial += 1;
+        self.pleas.push_back(TeacherPlea::Grant(Grant { serial: self.serial, seats, minutes }));
+    }
+
+    /// Sends a failure of the lab, or the way to a step, to these seats or to all.
+    pub fn intervene(&mut self, seats: Option<Vec<SeatId>>, deed: Intervention) {
+        self.serial += 1;
+        self.pleas.push_back(TeacherPlea::Failure(FailureOrder {
+            serial: self.serial,
+            seats,
+            deed,
+        }));
+    }
+
+    /// Changes the blackboard.
+    pub fn post(&mut self, post: Post) {
+        self.pleas.push_back(TeacherPlea::Post(post));
     }
 
     fn queue_upload(&mut self) {
@@ -296,15 +279,15 @@ impl TeacherClient {
             let was_overtaken = matches!(outcome, Outcome::Overtaken);
 
             match outcome {
-                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
-                    self.take_room(&view, stamp.as_ref());
+                Outcome::View(view, stamp) => {
+                    self.take_room(&view, &stamp);
                     self.take_roster_and_programme(stamp);
                     self.merge(view)
                 }
                 Outcome::FellBack(view, stamp) => {
-                    self.take_room(&view, Some(&stamp));
+                    self.take_room(&view, &stamp);
                     self.recover(view, stamp.last_serial);
-                    self.take_roster_and_programme(Some(stamp));
+                    self.take_roster_and_programme(stamp);
                 }
                 _ => {}
             }
@@ -320,7 +303,7 @@ impl TeacherClient {
         has_news
     }
 
-    fn take_room(&mut self, view: &TeacherView, stamp: Option<&Stamp>) {
+    fn take_room(&mut self, view: &TeacherView, stamp: &Stamp) {
         for (id, _) in &view.seats {
             self.deadlines.remove(id);
             self.standings.remove(id);
@@ -328,7 +311,6 @@ impl TeacherClient {
             self.unknown_progress.remove(id);
         }
 
-        let Some(stamp) = stamp else { return };
         self.deadlines.extend(stamp.deadlines.iter().copied());
         self.standings.extend(stamp.standings.iter().cloned());
         self.dispatches.extend(stamp.dispatches.iter().cloned());
@@ -342,8 +324,7 @@ impl TeacherClient {
         }
     }
 
-    fn take_roster_and_programme(&mut self, stamp: Option<Stamp>) {
-        let Some(stamp) = stamp else { return };
+    fn take_roster_and_programme(&mut self, stamp: Stamp) {
         if let Some(enrolled) = stamp.enrolled {
             self.enrolled = enrolled;
         }
@@ -354,9 +335,9 @@ impl TeacherClient {
 
     /// Takes the first action off the queue, now that the server has answered it. Returns the plea
     /// that was sent in its place.
-    fn acknowledge(&mut self) -> Option<Plea> {
-        if self.is_wish_under_way {
-            return self.wishes.pop_front();
+    fn acknowledge(&mut self) -> Option<TeacherPlea> {
+        if self.is_plea_under_way {
+            return self.pleas.pop_front();
         }
 
         if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) =
@@ -368,16 +349,17 @@ impl TeacherClient {
     }
 
     /// Completes a plea whose answer has been merged, or was dropped because it was overtaken.
-    fn follow_up(&mut self, plea: Plea, was_overtaken: bool) {
+    fn follow_up(&mut self, plea: TeacherPlea, was_overtaken: bool) {
         match plea {
-            Plea::AddLesson { name, seats } => {
+            TeacherPlea::AddLesson { name, seats } => {
                 match self.programme.lessons.iter().find(|lesson| lesson.name == name) {
                     Some(lesson) => self.order(seats, Order::Lesson(lesson.index)),
-                    None => self.connection.note_old_server(),
+                    // The answer that had the new programme was dropped. Asking again does no harm.
+                    None if was_overtaken => self.add_lesson(seats, name),
+                    None => {}
                 }
             }
-            Plea::Scoreboard {} if was_overtaken => self.wishes.push_back(plea),
-            Plea::Scoreboard {} if self.scoreboard.is_none() => self.connection.note_old_server(),
+            TeacherPlea::Scoreboard if was_overtaken => self.pleas.push_back(plea),
             _ => {}
         }
     }
@@ -388,9 +370,9 @@ impl TeacherClient {
         let unsent = std::mem::take(&mut self.queue);
         let watched = self.watched.take();
         // The numbers in these may be those of other seats now.
-        self.wishes.retain(|plea| {
-            let is_for_some = matches!(plea, Plea::AddLesson { seats: Some(_), .. });
-            !is_for_some && !matches!(plea, Plea::Grant(_) | Plea::Failure(_))
+        self.pleas.retain(|plea| {
+            let is_for_some = matches!(plea, TeacherPlea::AddLesson { seats: Some(_), .. });
+            !is_for_some && !matches!(plea, TeacherPlea::Grant(_) | TeacherPlea::Failure(_))
         });
         self.attempt = None;
         self.lessons.clear();
@@ -473,12 +455,7 @@ impl TeacherClient {
 
         if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched)
         {
-            AttemptCopy::receive(
-                &mut self.attempt,
-                attempt,
-                &[self.id],
-                self.connection.key_layout,
-            );
+            AttemptCopy::receive(&mut self.attempt, attempt, &[self.id]);
         }
         // The seat has begun another lesson; watching it anew brings that attempt.
         if self.attempt.as_ref().is_some_and(|attempt| !attempt.is_latest) {
@@ -492,11 +469,14 @@ impl TeacherClient {
         }
 
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
-        let request = Request {
+        let request = TeacherRequest {
+            podlab: PODLAB_VERSION.to_owned(),
             client: self.id,
             since: self.connection.since(self.version),
             have,
+            known: self.connection.known.clone(),
             action: None,
+            plea: None,
         };
 
         if self.connection.is_free(Channel::Poll) {
@@ -506,12 +486,62 @@ impl TeacherClient {
             return;
         }
 
-        self.is_wish_under_way = self.queue.is_empty();
+        self.is_plea_under_way = self.queue.is_empty();
         if let Some(action) = self.queue.front() {
-            self.connection.send(Channel::Action, &Request { action: Some(action), ..request });
-        } else if let Some(plea) = self.wishes.front() {
-            self.connection.send(Channel::Action, &WithPlea { request: &request, plea });
+            self.connection
+                .send(Channel::Action, &TeacherRequest { action: Some(action.clone()), ..request });
+        } else if let Some(plea) = self.pleas.front() {
+            self.connection
+                .send(Channel::Action, &TeacherRequest { plea: Some(plea.clone()), ..request });
         }
+    }
+
+    /// Whether the seat's `steps_done` means nothing, because the replay of its exam has failed.
+    #[must_use]
+    pub fn is_progress_unknown(&self, seat: SeatId) -> bool {
+        self.unknown_progress.contains(&seat)
+    }
+
+    /// For the teacher's list: the time that a seat has left in its exam.
+    #[must_use]
+    pub fn seconds_left_at(&self, seat: SeatId) -> Option<u64> {
+        self.deadlines.get(&seat).map(|deadline| deadline.seconds_left(self.class.now))
+    }
+
+    /// `None` for a seat that has not said it.
+    #[must_use]
+    pub fn standing_at(&self, seat: SeatId) -> Option<&Standing> {
+        self.standings.get(&seat)
+    }
+
+    /// The roster, as the teacher's app knows it.
+    #[must_use]
+    pub fn enrolled(&self) -> &Enrolled {
+        &self.enrolled
+    }
+
+    /// It has the notes for the trainer.
+    #[must_use]
+    pub fn course(&self) -> Option<&'static Course> {
+        self.connection.course.as_ref()?.course()
+    }
+
+    /// The seats that the latest order was meant for, each with its answer to that one.
+    #[must_use]
+    pub fn latest_answers(&self) -> Vec<(SeatId, &Dispatch, Option<Effect>)> {
+        let present = || self.dispatches.iter().filter(|(id, _)| self.seats.contains_key(id));
+        let version = present().map(|(_, dispatch)| dispatch.version).max();
+
+        let seats = present().filter(|(_, dispatch)| Some(dispatch.version) == version);
+        let answered = seats.map(|(id, dispatch)| {
+            let answer = self.standing_at(*id).and_then(|standing| standing.answer);
+            (
+                *id,
+                dispatch,
+                answer.filter(|it| Some(it.ticket) == dispatch.ticket).map(|it| it.effect),
+            )
+        });
+        answered.collect()
     }
 
     #[must_use]

@@ -2,8 +2,8 @@
 
 use super::class::{Class, Seat};
 use super::protocol::{
-    AttemptCursor, AttemptId, AttemptView, ClassState, ClientId, Request, SeatAction, SeatId,
-    SeatRow, SeatState, SeatView, TeacherAction, TeacherView,
+    AttemptCursor, AttemptId, AttemptView, ClassState, ClientId, SeatId, SeatRequest, SeatRow,
+    SeatState, SeatView, TeacherRequest, TeacherView,
 };
 
 impl Class {
@@ -20,12 +20,7 @@ impl Class {
     }
 
     #[must_use]
-    pub fn seat_view(
-        &self,
-        id: SeatId,
-        request: &Request<SeatAction>,
-        now: u64,
-    ) -> Option<SeatView> {
+    pub fn seat_view(&self, id: SeatId, request: &SeatRequest, now: u64) -> Option<SeatView> {
         let seat = self.seats.get(&id)?;
         let has_ended = now >= self.ends_at;
         let state = SeatState {
@@ -47,7 +42,7 @@ impl Class {
     }
 
     #[must_use]
-    pub fn teacher_view(&self, request: &Request<TeacherAction>, now: u64) -> TeacherView {
+    pub fn teacher_view(&self, request: &TeacherRequest, now: u64) -> TeacherView {
         let changed = self.seats.iter().filter(|(_, seat)| seat.version > request.since);
         let removed = self.removed.iter().filter(|(_, version)| *version > request.since);
         let watched = self.teachers.get(&request.client).and_then(|teacher| teacher.watched);

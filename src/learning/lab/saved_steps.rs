@@ -77,7 +77,7 @@ impl Saved {
     fn add_steps(&mut self, session: &Session, mut past: Past, until: SimTime) {
         // For each failure that is in effect: the index of its entry, and the commands of its own repair.
         let mut repairs: Vec<(usize, Vec<String>)> = Vec::new();
-        let explored_at = podlab_scenario::lesson::explored_at(session.lesson());
+        let explored_at = session.lesson().explored_at();
 
         let all = steps::of(session);
         for step in all.iter().filter(|step| Some(step.at) >= explored_at && step.at <= until) {

@@ -7,8 +7,7 @@
 
 use crate::scenario::Scenario;
 
-/// The label that marks such an exam. Earlier releases refuse a field that they do not know, but
-/// accept any label.
+/// The label that marks such an exam.
 pub const LABEL: &str = "podlab.dev/answers";
 /// Its value while the text has placeholders for the goals and answers.
 pub const WITHHELD: &str = "withheld";

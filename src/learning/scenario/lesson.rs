@@ -520,17 +520,17 @@ impl Lesson {
             when.evaluate(cluster, &self.observed, self.arrived_at);
         }
     }
-}
 
-/// Turns a finished lesson into a sandbox.
-pub fn explore(lesson: &mut Lesson, now: SimTime) {
-    if lesson.is_finished() {
-        lesson.explored_at.get_or_insert(now);
+    /// Turns a finished lesson into a sandbox.
+    pub fn explore(&mut self, now: SimTime) {
+        if self.is_finished() {
+            self.explored_at.get_or_insert(now);
+        }
     }
-}
 
-/// When [`explore`] took effect.
-#[must_use]
-pub fn explored_at(lesson: &Lesson) -> Option<SimTime> {
-    lesson.explored_at
+    /// When [`Self::explore`] took effect.
+    #[must_use]
+    pub fn explored_at(&self) -> Option<SimTime> {
+        self.explored_at
+    }
 }

@@ -7,7 +7,7 @@
 //! **Invariants.** A lesson is checked by what the cluster does, never by what was typed.
 //! Evaluating a goal changes nothing.
 //!
-//! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`notes`], [`text`], [`load`](mod@load) with `load_failure` and
+//! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`notes`], [`text`], [`load`](mod@load) with `load_failure`, [`stored`] and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
 //! [`timeline`] with [`schedule`], [`experiment`] with [`assumptions`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
@@ -28,7 +28,6 @@ pub mod course;
 mod diagnosis;
 pub mod draw;
 mod empty_values;
-mod errata;
 pub mod experiment;
 mod exported_manifest;
 pub mod failure;
@@ -85,6 +84,7 @@ mod sources;
 pub mod staging;
 pub mod step_progress;
 pub mod step_scripts;
+pub mod stored;
 mod story_images;
 pub mod teaching;
 pub mod test;
@@ -102,7 +102,7 @@ pub mod words;
 pub use bundle::bundle;
 pub use command::{Command, CommandError};
 pub use folder::{Folder, FolderError};
-pub use format::{GoalPart, met_text};
+pub use format::GoalPart;
 pub use language_tag::LanguageTag;
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;

@@ -12,7 +12,6 @@ use podlab_model::yaml::{self, Place};
 
 use super::bundle::references::Unbundled;
 use super::diagnosis::{self, BadValue, Diagnosis};
-use super::errata;
 use super::folder::Folder;
 use super::format::{self, ScenarioFile, ScenarioSpec, TimelineEntry};
 use super::goals::GoalError;
@@ -24,6 +23,7 @@ use super::paper::Vary;
 use super::scenario::Scenario;
 use super::secrets::SecretValues;
 use super::sources::Sources;
+use super::stored::{self, errata};
 use super::{
     board, borrowed_image, bundle, empty_values, experiment, exported_manifest, limits, notes,
     pages, size, timeline_rules, variant,
@@ -314,7 +314,9 @@ fn scenario(
     let without_notes = notes::removed_from(document);
     let document = &*first_paper(&origins, document)?;
     format::check::refuse_mistakes(document, &origins)?;
-    let mut file: ScenarioFile = from_value(with_node_pools(document))
+    let mut current = with_node_pools(document);
+    stored::upgrade(&mut current);
+    let mut file: ScenarioFile = from_value(current)
         .map_err(|error| explain(&origins, document, &error.path, &error.message))?;
     if let Some(flaw) = limits::too_many_machines(&file.spec) {
         return Err(flaw.located(&origins));

@@ -2,24 +2,17 @@
 
 use std::ops::Range;
 
-use serde_json::{Value, json};
-
 use crate::markdown::{Document, Kind, Node};
 use crate::scenario::Scenario;
-use crate::text::{Language, Text};
+use crate::text::Language;
 
 const FIELD: &str = "say";
 /// More would not fit below the results on a small screen.
 const TAKEAWAYS_MAX: usize = 3;
 
-/// The label that replaces the field of an entry in a class's handout, for one language.
-fn label(entry: usize, language: Language) -> String {
-    format!("podlab.dev/say-{entry}-{language}")
-}
-
 fn markdown_of(scenario: &Scenario, entry: usize, language: Language) -> Option<&str> {
     let written = scenario.spec().timeline.get(entry).map(|entry| entry.say.get(language));
-    written.filter(|text| !text.is_empty()).or_else(|| scenario.label(&label(entry, language)))
+    written.filter(|text| !text.is_empty())
 }
 
 #[must_use]
@@ -71,22 +64,6 @@ fn append(nodes: &[Node], text: &mut String) {
                     text.push(' ');
                 }
             }
-        }
-    }
-}
-
-/// Rewrites a scenario for the participants of a class. podlab 0.8 and earlier refuse the field, but
-/// ignore a label, so they can still play the scenario without its narration.
-pub fn move_to_labels(scenario: &Scenario, document: &mut Value) {
-    let entries = document.pointer_mut("/spec/timeline").and_then(Value::as_array_mut);
-    for entry in entries.into_iter().flatten().filter_map(Value::as_object_mut) {
-        entry.remove(FIELD);
-    }
-
-    let texts = scenario.spec().timeline.iter().map(|entry| &entry.say).enumerate();
-    for (entry, text) in texts.filter(|(_, text)| **text != Text::Empty) {
-        for language in Language::ALL {
-            document["metadata"]["labels"][label(entry, language)] = json!(text.get(language));
         }
     }
 }

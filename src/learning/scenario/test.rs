@@ -14,7 +14,7 @@ use super::goal::{Breakdown, LookedAt, Part, fails_only_for_files, looked_at};
 use super::history::history;
 use super::host::RunningHost;
 use super::lint::{self, Severity};
-use super::run::{Run, catch_up};
+use super::run::Run;
 use super::scenario::Scenario;
 use super::shared_runs::SharedRuns;
 use super::step_progress::{GoalState, Miss};
@@ -231,7 +231,7 @@ fn check_step_solutions(start: &Run) -> Option<Result<String, String>> {
     };
 
     let mut run = start.clone();
-    catch_up(&mut run, &way);
+    run.catch_up(&way);
     Some(
         troubles(run.lesson())
             .first()

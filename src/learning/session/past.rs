@@ -65,7 +65,7 @@ impl Past {
                 Some(Note::Stay) => lesson.stay(),
                 Some(Note::Why) => podlab_scenario::teaching::note_why(lesson),
                 Some(Note::TeachersFault) => waiver::announce_teachers_fault(lesson),
-                Some(Note::Explore) => podlab_scenario::lesson::explore(lesson, entry.at),
+                Some(Note::Explore) => lesson.explore(entry.at),
                 Some(Note::Nano) => super::editor::set_nano(cluster),
                 Some(Note::Turn(_)) => {}
                 _ => lesson.submit(cluster, entry.input.clone()),

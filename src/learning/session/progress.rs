@@ -112,7 +112,7 @@ impl Progress {
 
     /// Records the result of an exam, once it has ended.
     pub fn record_result(&mut self, lesson: &Lesson) {
-        record_result_as(self, lesson.scenario().name(), lesson);
+        self.record_result_as(lesson.scenario().name(), lesson);
     }
 
     /// With the names of their exams, the latest first.
@@ -159,27 +159,30 @@ impl Progress {
                 Some(record.best_seconds.map_or(seconds, |best| best.min(seconds)));
         }
     }
-}
 
-/// Records the result of an exam under this key, once the exam has ended.
-pub fn record_result_as(progress: &mut Progress, key: &str, lesson: &Lesson) {
-    let rules = lesson.assessment().filter(|rules| rules.kind == AssessmentKind::Exam);
-    // A seat of a class has no result until the answers are released.
-    let has_result = lesson.is_finished() && !lacks_answers(lesson.scenario());
-    let Some(rules) = rules.filter(|_| has_result) else { return };
+    /// Records the result of an exam under this key, once the exam has ended.
+    pub fn record_result_as(&mut self, key: &str, lesson: &Lesson) {
+        let rules = lesson.assessment().filter(|rules| rules.kind == AssessmentKind::Exam);
+        // A seat of a class has no result until the answers are released.
+        let has_result = lesson.is_finished() && !lacks_answers(lesson.scenario());
+        let Some(rules) = rules.filter(|_| has_result) else { return };
 
-    let scores = lesson.scores_by_competency();
-    let result = ExamResult {
-        number: progress.results().first().map_or(0, |(_, it)| it.number).saturating_add(1),
-        score: lesson.score(),
-        pass_mark: rules.pass_mark,
-        competencies: scores.iter().map(|(name, score)| ((*name).to_owned(), *score)).collect(),
-    };
+        let scores = lesson.scores_by_competency();
+        let result = ExamResult {
+            number: self.results().first().map_or(0, |(_, it)| it.number).saturating_add(1),
+            score: lesson.score(),
+            pass_mark: rules.pass_mark,
+            competencies: scores.iter().map(|(name, score)| ((*name).to_owned(), *score)).collect(),
+        };
 
-    // This is called again and again while the report is open.
-    let own = &mut progress.scenarios.entry(key.to_owned()).or_default().result;
-    if own.as_ref().is_none_or(|own| *own != ExamResult { number: own.number, ..result.clone() }) {
-        *own = Some(result);
+        // This is called again and again while the report is open.
+        let own = &mut self.scenarios.entry(key.to_owned()).or_default().result;
+        if own
+            .as_ref()
+            .is_none_or(|own| *own != ExamResult { number: own.number, ..result.clone() })
+        {
+            *own = Some(result);
+        }
     }
 }
 

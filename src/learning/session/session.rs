@@ -380,7 +380,7 @@ impl Session {
             Some(Note::Stay) => self.lesson.stay(),
             Some(Note::Why) => podlab_scenario::teaching::note_why(&mut self.lesson),
             Some(Note::TeachersFault) => waiver::announce_teachers_fault(&mut self.lesson),
-            Some(Note::Explore) => podlab_scenario::lesson::explore(&mut self.lesson, now),
+            Some(Note::Explore) => self.lesson.explore(now),
             Some(Note::Nano) => super::editor::set_nano(&mut self.cluster),
             Some(Note::Turn(_)) => {}
             _ => self.lesson.submit(&mut self.cluster, input),
@@ -495,9 +495,9 @@ impl Session {
             journal_len: self.journal.len(),
         });
     }
-}
 
-/// Turns a finished lesson into a sandbox. This is journalled, so that an undo does not take it back.
-pub fn explore(session: &mut Session) {
-    session.submit(Note::Explore.to_input());
+    /// Turns a finished lesson into a sandbox. This is journalled, so that an undo does not take it back.
+    pub fn explore(&mut self) {
+        self.submit(Note::Explore.to_input());
+    }
 }

@@ -168,24 +168,26 @@ impl Default for Directory {
     }
 }
 
-/// The parts of the path to which `path` leads, whether or not anything is there. `None` for a loop
-/// of links.
-#[must_use]
-pub fn without_links(root: &Directory, path: &str) -> Option<Vec<String>> {
-    let mut parts = super::path::parts("/", path);
-    // Source: `MAXSYMLINKS` of Linux.
-    for _ in 0..40 {
-        let link = (1..=parts.len()).find_map(|length| match root.get(&parts[..length]) {
-            Some(Node::Link(target)) => Some((length, target)),
-            _ => None,
-        });
-        let Some((length, target)) = link else { return Some(parts) };
+impl Directory {
+    /// The parts of the path to which `path` leads, whether or not anything is there. `None` for a loop
+    /// of links.
+    #[must_use]
+    pub fn without_links(&self, path: &str) -> Option<Vec<String>> {
+        let mut parts = super::path::parts("/", path);
+        // Source: `MAXSYMLINKS` of Linux.
+        for _ in 0..40 {
+            let link = (1..=parts.len()).find_map(|length| match self.get(&parts[..length]) {
+                Some(Node::Link(target)) => Some((length, target)),
+                _ => None,
+            });
+            let Some((length, target)) = link else { return Some(parts) };
 
-        let rest = parts.split_off(length);
-        parts = super::path::parts(&parts[..length - 1].join("/"), target);
-        parts.extend(rest);
+            let rest = parts.split_off(length);
+            parts = super::path::parts(&parts[..length - 1].join("/"), target);
+            parts.extend(rest);
+        }
+        None
     }
-    None
 }
 
 impl Directory {
@@ -268,7 +270,7 @@ impl Directory {
     /// Looks up an absolute path as a process of the machine does, following links.
     #[must_use]
     pub fn follow(&self, path: &str) -> Option<&Node> {
-        self.get(&without_links(self, path)?)
+        self.get(&self.without_links(path)?)
     }
 
     /// Like [`Self::get`]; copies shared directories along the path.

@@ -437,19 +437,19 @@ impl Catalogue {
             .flat_map(|repository| repository.listed.values())
             .map(|image| &**image)
     }
-}
 
-/// What a Dockerfile builds on in place of an image that may exist, and that the catalogue lacks.
-/// `None` where there are no stand-ins.
-#[must_use]
-pub fn stand_in_base(catalogue: &Catalogue, reference: &Reference) -> Option<Arc<Image>> {
-    catalogue.stand_in.as_ref()?;
-    let may_exist = match catalogue.get(reference) {
-        Some(image) => stand_in::is_unknown(&image.spec),
-        None => is_unlisted_variant(catalogue, reference),
-    };
-    may_exist
-        .then(|| Source::new(stand_in::base(reference), &catalogue.guests).image(reference.clone()))
+    /// What a Dockerfile builds on in place of an image that may exist, and that the catalogue lacks.
+    /// `None` where there are no stand-ins.
+    #[must_use]
+    pub fn stand_in_base(&self, reference: &Reference) -> Option<Arc<Image>> {
+        self.stand_in.as_ref()?;
+        let may_exist = match self.get(reference) {
+            Some(image) => stand_in::is_unknown(&image.spec),
+            None => is_unlisted_variant(self, reference),
+        };
+        may_exist
+            .then(|| Source::new(stand_in::base(reference), &self.guests).image(reference.clone()))
+    }
 }
 
 /// Whether a tag like `8.3-fpm` has a version that the catalogue knows, and no word mistyped.

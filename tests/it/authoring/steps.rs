@@ -96,7 +96,7 @@ fn a_lesson_without_solutions_in_its_steps_opens_at_its_last_step_too() {
         let last = scenario.spec().steps.len() - 1;
         let mut run = Run::open(Arc::clone(&scenario), 1).unwrap();
 
-        podlab_scenario::run::catch_up(&mut run, &way_to(&scenario, last, 1).unwrap());
+        run.catch_up(&way_to(&scenario, last, 1).unwrap());
         assert_eq!((run.lesson().current(), troubles(run.lesson())), (last, &[][..]));
     }
 }

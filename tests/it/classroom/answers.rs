@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use podlab_engine::SimDuration;
 use podlab_tui::app::web::{Occasion, Page};
 
@@ -16,7 +17,8 @@ use crate::harness::{press, slow};
 /// Uploads a standing with this field, as the seat's upload with this number.
 fn claims(room: &Room, secret: &str, number: u64, field: &str, value: Value) {
     let mut request = upload(number, 0, "", json!({}));
-    request["standing"] = json!({"step": 0, "obstacle": "goal", "command": "", field: value});
+    request["plea"]["standing"] =
+        json!({"step": 0, "obstacle": "goal", "command": "", field: value});
     let (status, body) = room.server.request("api/seat", secret, request);
     assert_eq!(status, 200, "{body}");
 }
@@ -177,12 +179,12 @@ spec:
 #[test]
 fn a_stored_class_keeps_its_answers_and_an_earlier_one_waits_for_none() {
     let row = |rows: &str| serde_json::from_str::<Value>(rows.lines().next().unwrap()).unwrap();
-    let attempt = |log| {
+    let attempt = |log: LogVersion| {
         let snapshot = row(include_str!("class-version-5.jsonl"))["snapshot"].take();
         let mut class: Class = serde_json::from_value(snapshot).unwrap();
         let events = row(include_str!("class-version-5-answers.jsonl"))["batch"]["events"].take();
         for event in serde_json::from_value::<Vec<Event>>(events).unwrap() {
-            event.apply(&mut class, 1_798_787_530, log).unwrap();
+            event.apply(&mut class, 1_798_787_530, log.rules()).unwrap();
         }
         json!(serde_json::from_value::<Class>(json!(class)).unwrap().seats[&1].latest())
     };

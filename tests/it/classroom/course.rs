@@ -2,7 +2,8 @@
 
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use podlab_tui::app::web::{Occasion, Page};
 use serde_json::{Value, json};
 
@@ -77,7 +78,7 @@ fn version_4_of_a_class_opens_with_its_course_and_its_way_to_a_step() {
     let mut class: Class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
     for mut batch in rows.map(|mut row| row["batch"].take()) {
         for event in serde_json::from_value::<Vec<Event>>(batch["events"].take()).unwrap() {
-            event.apply(&mut class, batch["at"].as_u64().unwrap(), LogVersion::V4).unwrap();
+            event.apply(&mut class, batch["at"].as_u64().unwrap(), LogVersion::V4.rules()).unwrap();
         }
     }
 

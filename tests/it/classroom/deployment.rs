@@ -1,9 +1,11 @@
 //! The manifests of `deploy/`, the stored formats, and the handouts of all lessons.
 
 use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::{ClassLesson, Disclosed};
 use podlab_classroom::programme::Pace;
 use podlab_classroom::seat_client::SavedSeat;
+use podlab_classroom::stored::{self, LogVersion, Record};
 use podlab_engine::SimDuration;
 use podlab_scenario::load::load;
 use podlab_scenario::{Language, catalog, draw};
@@ -87,17 +89,23 @@ fn every_handout_has_the_cluster_and_the_goals_of_its_lesson() {
     }
 }
 
+/// The class that the rows of a sample give.
+fn opened(sample: &str, version: u8) -> Class {
+    let mut rows = sample
+        .lines()
+        .map(|row| stored::decode(0, &format!("podlab.dev/class {version}\n{row}")).unwrap());
+    let Some(Record::Snapshot(mut class)) = rows.next() else { panic!("no snapshot") };
+    for row in rows {
+        let Record::Batch(batch) = row else { panic!("a second snapshot") };
+        batch.apply(&mut class).into_iter().for_each(Result::unwrap);
+    }
+    *class
+}
+
 #[test]
 fn version_1_of_a_class_and_of_a_saved_seat_opens_and_an_attempt_has_four_megabytes() {
     assert_eq!(SavedSeat::parse(include_str!("seat-version-1.json")).unwrap().secret.len(), 16);
-    let mut rows = include_str!("class-version-1.jsonl")
-        .lines()
-        .map(|row| serde_json::from_str::<Value>(row).unwrap());
-    let mut class: Class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
-    let at = class.settings.started_at;
-    for event in rows.flat_map(|row| row["batch"]["events"].as_array().unwrap().clone()) {
-        class.apply(at, serde_json::from_value(event).unwrap()).unwrap();
-    }
+    let mut class = opened(include_str!("class-version-1.jsonl"), 1);
     let id = class.attempt_ids().next().unwrap();
     assert!(
         class.attempt_text(id).unwrap().contains("create configmap flag\"")
@@ -107,23 +115,14 @@ fn version_1_of_a_class_and_of_a_saved_seat_opens_and_an_attempt_has_four_megaby
     let splice = json!({"base": 0, "keep": 1, "text": "x".repeat(4 << 20), "clock": ""});
     let event =
         json!({"seat": [id.seat, 1, {"upload": {"number": 0, "splice": splice, "status": {}}}]});
-    assert_eq!(class.apply(at, serde_json::from_value(event).unwrap()).unwrap_err().status, 413);
+    let (event, at): (Event, _) =
+        (serde_json::from_value(event).unwrap(), class.settings.started_at);
+    assert_eq!(event.apply(&mut class, at, LogVersion::CURRENT.rules()).unwrap_err().status, 413);
 }
 
 #[test]
 fn version_2_of_a_class_opens_with_its_rules_and_grades() {
-    let mut rows = include_str!("class-version-2.jsonl").lines();
-    let mut snapshot: Value = serde_json::from_str(rows.next().unwrap()).unwrap();
-    let mut class: Class = serde_json::from_value(snapshot["snapshot"].take()).unwrap();
-    let at = class.settings.started_at;
-    for row in rows.map(|row| serde_json::from_str::<Value>(row).unwrap()) {
-        for event in row["batch"]["events"].as_array().unwrap() {
-            class.apply(at, serde_json::from_value(event.clone()).unwrap()).unwrap();
-        }
-        for change in row["batch"]["changes"].as_array().into_iter().flatten() {
-            class.change(at, serde_json::from_value(change.clone()).unwrap()).unwrap();
-        }
-    }
+    let class = opened(include_str!("class-version-2.jsonl"), 2);
 
     assert_eq!((class.rules.pace, class.rules.pass_mark), (Pace::Own, 80));
     assert_eq!(class.programme(), [2, 1]);

@@ -2,6 +2,7 @@
 
 use std::io::{Read, Write};
 
+use podlab_classroom::protocol::PODLAB_VERSION;
 use serde_json::json;
 
 use super::server::Server;
@@ -9,7 +10,8 @@ use crate::harness::slow;
 
 /// Joins as a proxy would for `address`; returns the status.
 fn join(server: &Server, address: &str, code: &str, number: usize) -> u16 {
-    let body = json!({"code": code, "name": "Ada", "nonce": format!("{address} {number:016}")});
+    let nonce = format!("{address} {number:016}");
+    let body = json!({"code": code, "name": "Ada", "nonce": nonce, "podlab": PODLAB_VERSION});
     let body = body.to_string();
     let mut stream = std::net::TcpStream::connect(server.socket()).unwrap();
     let head = format!("X-Forwarded-For: {address}\r\nContent-Length: {}", body.len());

@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::{ClassLesson, Disclosed};
+use podlab_classroom::stored::LogVersion;
 use podlab_engine::SimDuration;
 use podlab_scenario::load::load;
 use podlab_scenario::{Language, Scenario, Text, catalog, draw};
@@ -96,7 +97,8 @@ fn no_answer_of_a_drawn_exam_reaches_a_seat_before_the_release() {
         for view in [&first, &handed_in, &graded] {
             assert_eq!(found_in(view), [""; 0], "{name}");
 
-            let handout = load("handout", view["attempt"]["scenario"].as_str().unwrap()).unwrap();
+            let handout =
+                load("handout", view["view"]["attempt"]["scenario"].as_str().unwrap()).unwrap();
             assert!(handout.spec().solutions.is_empty());
             for step in &handout.spec().steps {
                 assert!(step.goal.iter().all(|goal| goal.expr == "false"));
@@ -104,15 +106,15 @@ fn no_answer_of_a_drawn_exam_reaches_a_seat_before_the_release() {
             }
         }
 
-        let release = json!({"client": 1, "since": 0, "wish": {"release": name}});
+        let release = json!({"client": 1, "since": 0, "plea": {"release": name}});
         server.request("api/teacher", server.teacher_secret(), release);
         let released = view(action(json!("claim")));
         assert!(found_in(&released).len() > answers.len() / 2, "{name}");
 
         // This makes a seat of podlab 0.3 play its inputs again, now with the goals.
-        let revision = |view: &Value| view["attempt"]["delta"]["rest"]["revision"].clone();
+        let revision = |view: &Value| view["view"]["attempt"]["delta"]["rest"]["revision"].clone();
         assert_ne!(revision(&released), revision(&graded));
-        assert_ne!(released["attempt"]["author"], graded["attempt"]["author"]);
+        assert_ne!(released["view"]["attempt"]["author"], graded["view"]["attempt"]["author"]);
     }
 }
 
@@ -207,7 +209,7 @@ fn grade_without_handing_in(log: LogVersion) -> Grade {
     for action in [json!("claim"), upload(0, 0, &lines, json!({}))["action"].take()] {
         let event: Event = serde_json::from_value(json!({"seat": [1, 1, action]})).unwrap();
         let now = class.settings.started_at;
-        event.apply(&mut class, now, log).unwrap();
+        event.apply(&mut class, now, log.rules()).unwrap();
     }
     grade_of(&class.attempt_text(class.attempt_ids().next().unwrap()).unwrap())
 }

@@ -28,7 +28,7 @@ fn teacher_view(server: &Server, request: Value) -> Value {
 fn names(server: &Server) -> String {
     assert_eq!(server.request("readyz", "", Value::Null).0, 200);
     let list = teacher_view(server, action(Value::Null));
-    let names: Vec<&str> = list["seats"]
+    let names: Vec<&str> = list["view"]["seats"]
         .as_array()
         .unwrap()
         .iter()
@@ -38,7 +38,7 @@ fn names(server: &Server) -> String {
 }
 
 fn latest_attempt(server: &Server, secret: &str) -> Value {
-    view(server, "api/seat", secret, action(Value::Null))["attempt"].take()
+    view(server, "api/seat", secret, action(Value::Null))["view"]["attempt"].take()
 }
 
 fn signal(server: &Server, name: &str) {
@@ -72,7 +72,7 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
     let note = "{\"at\":1,\"input\":{\"note\":\"of Bob\"}}\n";
     assert_eq!(first.request("api/seat", &bob, upload(0, 0, note, json!({}))).0, 401);
     let mut remove_bob = action(json!({"order": {"serial": 1, "seats": [2], "order": "remove"}}));
-    remove_bob["mark"] = teachers_mark;
+    remove_bob["known"]["mark"] = teachers_mark;
     assert_eq!(teacher_view(&first, remove_bob)["stamp"]["hasFallenBack"], true);
     first.join("Ed");
     assert_eq!([names(&first), names(&second)], ["Ada Cy Di Ed"; 2]);
@@ -80,15 +80,15 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
 
     // The receipt brings Bob back: nobody else, under no other name, and not after he was removed.
     let mut comeback = action(Value::Null);
-    comeback["mark"] = bobs_stamp["mark"].clone();
-    comeback["receipt"] = bobs_stamp["receipt"].clone();
+    comeback["known"]["mark"] = bobs_stamp["mark"].clone();
+    comeback["known"]["receipt"] = bobs_stamp["receipt"].clone();
     let mut forged = comeback.clone();
-    forged["receipt"]["receipt"]["name"] = json!("Eve");
+    forged["known"]["receipt"]["receipt"]["name"] = json!("Eve");
     assert_eq!(second.request("api/seat", &bob, forged).0, 401);
     assert_eq!(second.request("api/seat", "2222222222222222", comeback.clone()).0, 401);
     for server in [&second, &first] {
         assert_eq!(
-            view(server, "api/seat", &bob, comeback.clone())["attempt"]["id"],
+            view(server, "api/seat", &bob, comeback.clone())["view"]["attempt"]["id"],
             json!({"seat": 5, "number": 0})
         );
     }
@@ -98,14 +98,14 @@ fn servers_notice_the_loss_and_no_input_or_order_lands_on_another_seat() {
 
     // The copy may be older than the class itself. Clients without marks take only higher versions
     // and know seats by number.
-    let version = teacher_view(&second, action(Value::Null))["version"].as_u64();
+    let version = teacher_view(&second, action(Value::Null))["view"]["version"].as_u64();
     drop(second);
     postgres.sql("DELETE FROM podlab_classes");
     let flo = first.join("Flo");
     assert_eq!(names(&first), "Flo");
     assert_eq!(first.request("api/seat", &ada, action(Value::Null)).0, 401);
     assert_eq!(latest_attempt(&first, &flo)["id"]["seat"], 6);
-    assert!(teacher_view(&first, action(Value::Null))["version"].as_u64() > version);
+    assert!(teacher_view(&first, action(Value::Null))["view"]["version"].as_u64() > version);
 }
 
 #[slow(postgres)]
@@ -195,11 +195,11 @@ fn an_extension_outlasts_a_failover_and_moves_the_deletion_of_every_row() {
     postgres.sql(COPY);
 
     let end = podlab_class_server::now() + 30 * 86_400;
-    teacher_view(&server, json!({"client": 1, "since": 0, "extendTo": end}));
+    teacher_view(&server, json!({"client": 1, "since": 0, "plea": {"extendTo": end}}));
     postgres.sql(RESTORE);
     server.join("Ada");
 
-    assert_eq!(teacher_view(&server, action(Value::Null))["class"]["endsAt"], end);
+    assert_eq!(teacher_view(&server, action(Value::Null))["view"]["class"]["endsAt"], end);
     // PostgreSQL refuses a constraint that any row breaks.
     postgres.sql(&format!("ALTER TABLE podlab_classes ADD CHECK (delete_at > {end})"));
 }

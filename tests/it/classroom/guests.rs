@@ -13,7 +13,8 @@ use crate::harness::slow;
 const ROSTER_FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/roster.csv");
 
 fn merge(server: &Server, guest: &str, person: &str) -> u16 {
-    let request = json!({"client": 9, "since": 0, "merge": {"guest": guest, "person": person}});
+    let request =
+        json!({"client": 9, "since": 0, "plea": {"merge": {"guest": guest, "person": person}}});
     server.request("api/teacher", server.teacher_secret(), request).0
 }
 
@@ -95,7 +96,8 @@ fn only_the_teacher_merges_and_only_a_guest_with_a_person_of_the_roster() {
     let guest = seated(&server, "Eve");
 
     assert_eq!([merge(&server, &ada, &grace), merge(&server, &guest, "NOBODY")], [400, 400]);
-    let request = json!({"client": 1, "since": 0, "merge": {"guest": guest, "person": ada}});
+    let request =
+        json!({"client": 1, "since": 0, "plea": {"merge": {"guest": guest, "person": ada}}});
     let (_, view) = server.request("api/seat", &guest, request);
     assert!(view.contains("Eve") && !view.contains("Ada") && !view.contains(&ada), "{view}");
 }

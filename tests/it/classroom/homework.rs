@@ -1,13 +1,13 @@
 //! A seat has room for a month of typing.
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use podlab_scenario::Language;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
 use serde_json::{Value, json};
 
-use super::server::Server;
 use super::workshop::{Room, TEACHER};
 use crate::harness::{keys_in, press, slow};
 
@@ -17,7 +17,9 @@ fn sample() -> Class {
     let mut rows = rows.map(|row| serde_json::from_str::<Value>(row).unwrap());
     let mut class: Class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
     for event in rows.flat_map(|row| row["batch"]["events"].as_array().unwrap().clone()) {
-        class.apply(class.settings.started_at, serde_json::from_value(event).unwrap()).unwrap();
+        let (event, at): (Event, _) =
+            (serde_json::from_value(event).unwrap(), class.settings.started_at);
+        event.apply(&mut class, at, LogVersion::CURRENT.rules()).unwrap();
     }
     class
 }
@@ -61,8 +63,9 @@ fn what_a_seat_types_is_joined_into_runs_and_still_earns_its_points() {
 fn attempts_that_fit(log: LogVersion) -> usize {
     let mut class = sample();
     let now = class.settings.started_at;
-    let mut apply =
-        |event: Value| serde_json::from_value::<Event>(event).unwrap().apply(&mut class, now, log);
+    let mut apply = |event: Value| {
+        serde_json::from_value::<Event>(event).unwrap().apply(&mut class, now, log.rules())
+    };
     apply(json!({"seat": [1, 7, "claim"]})).unwrap();
 
     let fitting = (1..).take_while(|number| {
@@ -80,19 +83,4 @@ fn attempts_that_fit(log: LogVersion) -> usize {
 fn a_seat_holds_many_full_attempts_and_what_an_earlier_server_refused_stays_refused() {
     assert_eq!(attempts_that_fit(LogVersion::CURRENT), 11);
     assert_eq!(attempts_that_fit(LogVersion::V2), 1);
-}
-
-#[test]
-fn an_earlier_release_may_join_and_an_unknown_one_may_not() {
-    let folder = tempfile::tempdir().unwrap();
-    let server = Server::start(folder.path(), &[]);
-    let join = |version: &str| {
-        let code = server.printed("Code");
-        let nonce = version.repeat(4);
-        let request = json!({"code": code, "name": "Ada", "nonce": nonce, "podlab": version});
-        server.request("api/join", "", request).0
-    };
-
-    assert_eq!(["0.1.0", "0.4.0", "0.5.0", "0.6.0"].map(join), [200; 4]);
-    assert_eq!(join("99.0.0"), 409);
 }

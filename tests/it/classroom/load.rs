@@ -5,6 +5,7 @@ use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use podlab_classroom::protocol::PODLAB_VERSION;
 use podlab_engine::Sort;
 use serde_json::{Value, json};
 use tokio::net::{TcpSocket, TcpStream};
@@ -47,14 +48,16 @@ impl Actor {
             .then(|| json!({"id": attempt["id"], "position": position, "disclosed": {}}));
         for failures in 0.. {
             let since = view["version"].as_u64().filter(|_| failures == 0).unwrap_or(0);
-            let body = json!({"client": 1, "since": since, "have": have, "action": action});
+            let body = json!({
+                "podlab": PODLAB_VERSION, "client": 1, "since": since, "have": have, "action": action,
+            });
             let start = Instant::now();
             if let Ok((200, answer)) =
                 self.client.request(path, &self.secret, Some(body.to_string())).await
             {
                 let mut seen = self.seen.lock().unwrap();
                 seen.failures_in_a_row_max = seen.failures_in_a_row_max.max(failures);
-                return serde_json::from_str(&answer).unwrap();
+                return serde_json::from_str::<Value>(&answer).unwrap()["view"].take();
             }
             sleep_until((start + RETRY_INTERVAL).max(Instant::now() + RETRY_DELAY_MIN)).await;
         }

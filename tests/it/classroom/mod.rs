@@ -30,5 +30,6 @@ mod roster;
 pub(crate) mod server;
 mod sittings;
 mod teacher_terminal;
+mod versions;
 mod weights;
 mod workshop;

@@ -9,7 +9,7 @@ use super::workshop::{Room, TEACHER};
 use crate::harness::{podlab, press, slow};
 
 fn wish(wish: Value) -> Value {
-    json!({"client": 1, "since": 0, "wish": wish})
+    json!({"client": 1, "since": 0, "plea": wish})
 }
 
 #[slow]

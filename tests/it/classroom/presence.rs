@@ -12,7 +12,7 @@ use crate::harness::{at_home, slow};
 
 fn state_of(server: &Server, seat: &str) -> Value {
     let (_, view) = server.request("api/seat", seat, action(json!({"hand": false})));
-    serde_json::from_str::<Value>(&view).unwrap()["seat"].take()
+    serde_json::from_str::<Value>(&view).unwrap()["view"]["seat"].take()
 }
 
 #[slow]

@@ -3,8 +3,9 @@
 use std::path::Path;
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
 use podlab_classroom::recovery::events_after_loss;
+use podlab_classroom::stored::LogVersion;
 use serde_json::{Value, json};
 
 use super::access::{action, seated};
@@ -76,7 +77,7 @@ fn nobody_begins_a_lesson_that_was_taken_out() {
     let late = seated(&server, "Late");
     assert!(server.request("api/seat", &late, action(Value::Null)).1.contains("Where are objects"));
 
-    let wish = json!({"client": 1, "since": 0, "wish": {"open": {"lesson": 0, "after": 0}}});
+    let wish = json!({"client": 1, "since": 0, "plea": {"open": {"lesson": 0, "after": 0}}});
     assert_eq!(server.request("api/seat", &late, wish).1, "The programme has no such lesson.");
 }
 
@@ -122,7 +123,7 @@ fn version_5_of_a_class_opens_without_its_first_lesson_even_after_a_loss() {
     let after = |events: Vec<Event>| {
         let mut class: Class = serde_json::from_value(rows[0]["snapshot"].clone()).unwrap();
         for event in events {
-            event.apply(&mut class, 0, LogVersion::V5).unwrap();
+            event.apply(&mut class, 0, LogVersion::V5.rules()).unwrap();
         }
         serde_json::from_value::<Class>(json!(class)).unwrap()
     };

@@ -1,8 +1,9 @@
 //! The teacher sends a lesson that seats have had, or an exam.
 
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
 use podlab_classroom::seat_client::SavedSeat;
+use podlab_classroom::stored::LogVersion;
 use serde_json::Value;
 
 use super::server::EXAM;
@@ -89,7 +90,7 @@ fn sample(log: LogVersion) -> Class {
     let mut class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
     for mut batch in rows.map(|mut row| row["batch"].take()) {
         for event in serde_json::from_value::<Vec<Event>>(batch["events"].take()).unwrap() {
-            event.apply(&mut class, batch["at"].as_u64().unwrap(), log).unwrap();
+            event.apply(&mut class, batch["at"].as_u64().unwrap(), log.rules()).unwrap();
         }
     }
 

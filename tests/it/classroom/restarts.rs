@@ -57,7 +57,7 @@ fn an_extended_class_outlasts_the_time_at_which_it_was_to_be_deleted() {
     let folder = tempfile::tempdir().unwrap();
     let first = Server::start(folder.path(), &["--duration", "10s", "--keep", "0s"]);
     let former_end = now() + 10;
-    let extension = json!({"client": 1, "since": 0, "extendTo": now() + 3_600});
+    let extension = json!({"client": 1, "since": 0, "plea": {"extendTo": now() + 3_600}});
     first.request("api/teacher", first.teacher_secret(), extension);
     while now() <= former_end + 1 {
         std::thread::sleep(Duration::from_millis(200));

@@ -12,8 +12,9 @@ use podlab_class_server::server::{self, Options};
 use podlab_class_server::tls::Trust;
 use podlab_class_server::{now, pages};
 use podlab_classroom::class::{Class, Settings};
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
+use podlab_classroom::stored::LogVersion;
 use podlab_scenario::Language;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
@@ -192,7 +193,7 @@ pub(super) fn class_with(seats: usize) -> Class {
     for name in (0..seats).map(|number| format!("Seat {number}")) {
         let joined =
             Event::Joined { secret: name.clone(), nonce: name.clone(), name, seats_max: seats };
-        joined.apply(&mut class, now(), LogVersion::CURRENT).unwrap();
+        joined.apply(&mut class, now(), LogVersion::CURRENT.rules()).unwrap();
     }
     class
 }

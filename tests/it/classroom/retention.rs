@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use podlab_class_server::now;
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use serde_json::{Value, json};
 
 use super::access::action;
@@ -35,7 +36,7 @@ fn replayed(sample: &str, version: LogVersion) -> Class {
     for mut row in rows {
         let events: Vec<Event> = serde_json::from_value(row["batch"]["events"].take()).unwrap();
         for event in events {
-            event.apply(&mut class, row["batch"]["at"].as_u64().unwrap(), version).unwrap();
+            event.apply(&mut class, row["batch"]["at"].as_u64().unwrap(), version.rules()).unwrap();
         }
     }
     class

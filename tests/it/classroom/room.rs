@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use podlab_classroom::blackboard::Blackboard;
 use podlab_classroom::class::Class;
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
+use podlab_classroom::stored::LogVersion;
 use podlab_tui::app::web::{Occasion, Page};
 
 use super::access::{seated, upload};
@@ -56,7 +57,8 @@ fn the_teachers_page_groups_people_by_what_holds_them_up() {
     ] {
         let mut request = upload(0, 0, "", json!({}));
         let command = format!("echo\u{1b}{name}");
-        request["standing"] = json!({"step": step, "obstacle": obstacle, "command": command});
+        request["plea"]["standing"] =
+            json!({"step": step, "obstacle": obstacle, "command": command});
         room.server.request("api/seat", &seated(&room.server, name), request);
     }
     room.does(TEACHER, "", "Joined: 4");
@@ -170,7 +172,7 @@ fn a_stored_class_opens_with_its_blackboard_and_where_its_seats_stand() {
     let mut class: Class = serde_json::from_value(rows.next().unwrap()["snapshot"].take()).unwrap();
     for mut batch in rows.map(|mut row| row["batch"].take()) {
         for event in serde_json::from_value::<Vec<Event>>(batch["events"].take()).unwrap() {
-            event.apply(&mut class, batch["at"].as_u64().unwrap(), LogVersion::V4).unwrap();
+            event.apply(&mut class, batch["at"].as_u64().unwrap(), LogVersion::V4.rules()).unwrap();
         }
     }
 

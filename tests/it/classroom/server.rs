@@ -12,6 +12,7 @@ use tokio::runtime::Runtime;
 
 use podlab_class_server::client::{Address, Client};
 use podlab_class_server::tls::Trust;
+use podlab_classroom::protocol::PODLAB_VERSION;
 
 use crate::harness::{Judge, isolated, program, real};
 
@@ -118,8 +119,11 @@ impl Server {
         RUNTIME.block_on(self.client().join(self.printed("Code"), name)).unwrap()
     }
 
-    /// Null is a GET.
-    pub(crate) fn request(&self, path: &str, secret: &str, body: Value) -> (u16, String) {
+    /// Null is a GET. A request that names no version of podlab gets the server's.
+    pub(crate) fn request(&self, path: &str, secret: &str, mut body: Value) -> (u16, String) {
+        if let Some(fields) = body.as_object_mut() {
+            fields.entry("podlab").or_insert(PODLAB_VERSION.into());
+        }
         let path = path.trim_start_matches(self.printed("Address"));
         RUNTIME
             .block_on(self.client().request(

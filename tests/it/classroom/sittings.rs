@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::{Class, Settings};
-use podlab_classroom::event::{Event, LogVersion};
+use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::seat_client::SavedSeat;
 use podlab_classroom::sitting::deadline_of;
+use podlab_classroom::stored::LogVersion;
 use podlab_scenario::Language;
 use podlab_scenario::paper::Source;
 use podlab_session::attempt::Attempt;
@@ -63,7 +64,7 @@ impl Hall {
 
     fn event(&mut self, now: u64, event: Value) {
         let event: Event = serde_json::from_value(event).unwrap();
-        event.apply(&mut self.0, now, LogVersion::CURRENT).unwrap();
+        event.apply(&mut self.0, now, LogVersion::CURRENT.rules()).unwrap();
     }
 
     fn order(&mut self, now: u64, order: Value) {

@@ -27,7 +27,7 @@ fn an_exam_of_a_hundred_points_counts_like_a_lesson_when_the_pace_is_switched() 
     solves_the_lesson(&server, &seated(&server, "Ada"));
     assert_eq!(grade(&server), "100 100 yes");
 
-    let wish = json!({"client": 1, "since": 0, "wish": {"pace": "own"}});
+    let wish = json!({"client": 1, "since": 0, "plea": {"pace": "own"}});
     server.request("api/teacher", server.teacher_secret(), wish);
     assert_eq!(grade(&server), "50 100 no");
     // The released columns still have points.

@@ -382,9 +382,6 @@ spec:
 
     let mut room = Room::with(&[file.to_str().unwrap()]);
     let ada = room.join_in_second_lesson("Ada", "A tour");
-    assert!(room.received.borrow().contains("podlab.dev/say-0-en"));
-    let handout = room.apps[ada].session().unwrap().scenario().text.clone();
-    assert!(!handout.contains("\"say\""), "{handout}");
     for app in &mut room.apps {
         podlab_tui::app::playback::play_for(app, Audience::Viewer);
     }

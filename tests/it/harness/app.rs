@@ -6,7 +6,7 @@ use podlab_app::state::preferences::Keyboard;
 use podlab_cli::play::Options;
 use podlab_cluster::Input;
 use podlab_scenario::Scenario;
-use podlab_session::attempt::{KeyLayout, complete_lines, with_layout};
+use podlab_session::attempt::complete_lines;
 use podlab_tui::screenshot::{Keys, run_keys_on};
 use podlab_tui::theme::Theme;
 use podlab_tui::{App, picture};
@@ -37,9 +37,12 @@ pub(crate) fn keys_in(attempt: &str) -> String {
     let lines: String = lines.filter(|line| !line.starts_with(r#"{"format""#)).collect();
 
     let mut keys = Vec::new();
-    for line in with_layout(&lines, KeyLayout::Lines).lines() {
+    for line in lines.lines() {
         let mut entry: serde_json::Value = serde_json::from_str(line).unwrap();
-        if let Ok(Input::Keys { bytes, .. }) = serde_json::from_value(entry["input"].take()) {
+        if let Some(run) = entry["input"]["keyRun"]["keys"].as_str() {
+            keys.extend(run.bytes());
+        } else if let Ok(Input::Keys { bytes, .. }) = serde_json::from_value(entry["input"].take())
+        {
             keys.extend(bytes);
         }
     }

@@ -2,15 +2,17 @@
 
 use std::sync::Arc;
 
+use podlab_classroom::seat_client::SavedSeat;
 use podlab_engine::SimDuration;
 use podlab_scenario::load::load;
 use podlab_scenario::test::test;
 use podlab_scenario::{Language, Scenario};
+use podlab_scenario::{LessonAction, load_stored, narration};
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
 
-use super::{Release, V0_2, V0_3};
+use super::{Release, V0_2, V0_3, V0_9};
 use crate::harness::slow;
 
 /// It was written for clusters without the FlowSchema `probes`.
@@ -47,10 +49,42 @@ fn the_earlier_texts_of_greedy_agent_pass_their_test() {
 
 #[slow]
 #[test]
-fn the_earlier_text_of_who_may_what_passes_its_test() {
-    let lesson = load("who-may-what.yaml", &V0_2.read("who-may-what.yaml")).unwrap();
-    let report = test(&Arc::new(lesson), 1);
-    assert!(report.is_passed(), "{report:?}");
+fn the_earlier_texts_of_who_may_what_and_etcd_disk_pass_their_test() {
+    for file in ["who-may-what.yaml", "etcd-disk.yaml"] {
+        let report = test(&Arc::new(load(file, &V0_2.read(file)).unwrap()), 1);
+        assert!(report.is_passed(), "{report:?}");
+    }
+}
+
+fn handout_of(seat: &str) -> Scenario {
+    let text = V0_9.read(seat);
+    assert!(SavedSeat::parse(&text).is_ok());
+    let saved: serde_json::Value = serde_json::from_str(&text).unwrap();
+    load_stored(seat, saved["attempt"]["scenario"].as_str().unwrap()).unwrap()
+}
+
+#[test]
+fn a_saved_seat_keeps_the_narration_that_it_got_as_labels() {
+    let handout = handout_of("seat-narrated.json");
+    let said = Language::ALL.map(|language| narration::of_entry(&handout, 0, language).unwrap());
+    assert_eq!(said[..2], ["Watch the node.", "觀察節點。"]);
+}
+
+#[test]
+fn the_timeline_of_a_saved_seat_still_waits_for_its_step() {
+    let handout = handout_of("seat-after-step.json");
+    assert!(handout.spec().steps[1].say.get(Language::English).contains("`? x`"));
+
+    let mut session = Session::open(Arc::new(handout), 1).unwrap();
+    let has_come = |session: &mut Session| {
+        session.run_for(SimDuration::from_secs(10));
+        let command = session.kubectl("get namespace late");
+        session.run_until_done(command, SimDuration::from_secs(10));
+        session.cluster().outcome_of(command).unwrap().0 == 0
+    };
+    assert!(!has_come(&mut session));
+    session.perform(LessonAction::Advance);
+    assert!(has_come(&mut session));
 }
 
 #[test]

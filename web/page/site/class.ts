@@ -40,6 +40,9 @@ async function post(path: string, secret: string, body: string) {
   }
 }
 
+const askToJoin = (code: string, name: string, nonce: string) =>
+  post("api/join", "", JSON.stringify({ code, name, nonce, podlab: PODLAB_VERSION }));
+
 /** Returns the request that gives the module the reply. */
 export async function perform({ channel, path, secret, body }: Call): Promise<Request> {
   const wait = nextStart[channel] - performance.now();
@@ -93,7 +96,7 @@ export async function enter(): Promise<Request> {
 
 /** Makes the seat of a person's own link that of this browser, where somebody else may have sat before. */
 async function followLink(code: string) {
-  const { status, body } = await post("api/join", "", JSON.stringify({ code, name: "", nonce: "" }));
+  const { status, body } = await askToJoin(code, "", "");
   const refusal = status === 410 ? "classEnded" : "unknownLink";
   if (status !== 200) sessionStorage.setItem(REFUSAL_KEY, status === 0 || status >= 500 ? "noClass" : refusal);
   const secret: string = status === 200 ? JSON.parse(body).secret : await join(code);
@@ -116,7 +119,7 @@ function join(code: string) {
 
   return new Promise<string>((resolve) => {
     const submit = async (code: string, name: string) => {
-      const { status, body } = await post("api/join", "", JSON.stringify({ code, name, nonce }));
+      const { status, body } = await askToJoin(code, name, nonce);
       const known = status === 0 || status >= 500 ? "noClass" : JOIN_REFUSALS[status];
       joinForm.value = status === 200 ? null : { code, refusal: known ? text(known) : body, submit };
       if (status === 200) resolve(JSON.parse(body).secret);

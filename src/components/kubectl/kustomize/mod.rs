@@ -245,9 +245,9 @@ impl<'w> Folder<'w> {
 
     /// Like [`Self::objects`], for resources and strategic merge patches, which [`kyaml`] reads.
     fn resources(self, source: &str, text: &str) -> Result<Vec<Value>, String> {
-        yaml::set_dialect(&mut self.reader.borrow_mut(), yaml::Dialect::Kustomize);
+        self.reader.borrow_mut().set_dialect(yaml::Dialect::Kustomize);
         let objects = self.objects(source, text);
-        yaml::set_dialect(&mut self.reader.borrow_mut(), yaml::Dialect::Kubectl);
+        self.reader.borrow_mut().set_dialect(yaml::Dialect::Kubectl);
 
         let is_empty_list = |object: &Value| {
             self::text(&object["kind"]).ends_with("List")

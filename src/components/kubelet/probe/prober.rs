@@ -283,13 +283,7 @@ impl<'a> Prober<'a> {
                 let text = format!("{} probe failed {run} times in a row", kind.as_str());
                 let (verb, object) =
                     (CauseVerb::ProbeFailed.as_str(), self.slot.trace_path(self.pod));
-                podlab_client::component::record_with(
-                    scope.ctx,
-                    verb,
-                    object.into(),
-                    text.into(),
-                    kind,
-                );
+                scope.ctx.record_with(verb, object.into(), text.into(), kind);
                 self.set_unhealthy(kind, probe.termination_grace_period_seconds)
             }
         }

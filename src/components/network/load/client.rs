@@ -55,15 +55,13 @@ pub enum NextAction {
     Retry(u64),
 }
 
-/// How many good answers have taken each number of milliseconds.
-#[must_use]
-pub fn answer_times(load: &Load) -> &SortedMap<u64, u64> {
-    &load.answer_times
-}
-
-/// When each request that has not ended was first sent, and for how many requests it stands.
-pub fn open_requests(load: &Load) -> impl Iterator<Item = (SimTime, u64)> {
-    load.in_flight.values().map(|attempt| (attempt.first_sent_at, u64::from(load.spec.weight())))
+impl Load {
+    /// When each request that has not ended was first sent, and for how many requests it stands.
+    pub fn open_requests(&self) -> impl Iterator<Item = (SimTime, u64)> {
+        self.in_flight
+            .values()
+            .map(|attempt| (attempt.first_sent_at, u64::from(self.spec.weight())))
+    }
 }
 
 impl Load {
@@ -253,6 +251,12 @@ impl Load {
     #[must_use]
     pub fn percentile(&self, percent: u64) -> Option<SimDuration> {
         self.latency.percentile(percent)
+    }
+
+    /// How many good answers have taken each number of milliseconds.
+    #[must_use]
+    pub fn answer_times(&self) -> &SortedMap<u64, u64> {
+        &self.answer_times
     }
 }
 

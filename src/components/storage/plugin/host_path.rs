@@ -3,7 +3,6 @@
 //! Models `pkg/volume/hostpath/host_path.go`. **Not modelled:** sockets and devices; they are never
 //! found.
 
-use podlab_machine::fs::tree::without_links;
 use podlab_machine::fs::{Directory, File, Node, path};
 use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError};
 
@@ -39,7 +38,7 @@ pub fn set_up(
 
 /// The path that is mounted: the kernel follows the links in it on the node.
 pub(super) fn resolved(path: &str, files: &Directory) -> String {
-    match without_links(files, path) {
+    match files.without_links(path) {
         Some(parts) if parts != path::parts("/", path) => format!("/{}", parts.join("/")),
         _ => path.to_owned(),
     }

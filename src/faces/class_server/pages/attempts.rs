@@ -2,7 +2,7 @@
 
 use podlab_engine::Sort;
 use podlab_scenario::Language;
-use podlab_session::grade::{GoalGrade, GoalResult, Grade, recorded_result};
+use podlab_session::grade::{GoalGrade, GoalResult, Grade};
 
 use super::{UNKNOWN, Words, captions, escaped};
 
@@ -63,7 +63,7 @@ fn result_row(grade: &Grade, language: Language) -> String {
 
 fn points(grade: &Grade, language: Language) -> String {
     let mut cell = format!("{}/{}", grade.points, grade.points_max);
-    if let Some(recorded) = recorded_result(grade) {
+    if let Some(recorded) = grade.recorded_result() {
         let label = RECORDED.get(language);
         cell += &format!("<div><em>{}/{} {label}</em></div>", recorded.points, grade.points_max);
     }

@@ -4,8 +4,8 @@ use anyhow::{Context, Result, bail};
 
 use podlab_classroom::class::Class;
 use podlab_classroom::protocol::Refusal;
+use podlab_classroom::stored::{Record, decode};
 
-use super::record::{Record, decode};
 use crate::database::{Row, RowHead};
 
 /// How far a log has been read.
@@ -39,8 +39,7 @@ impl LogReader {
         row: &Row,
     ) -> Result<Vec<Result<(), Refusal>>> {
         let (number, body) = row;
-        let (version, record) = decode(row)?;
-        let outcomes = match record {
+        let outcomes = match decode(*number, body)? {
             Record::Snapshot(state) => {
                 *class = *state;
                 self.snapshot_bytes = body.len();
@@ -51,7 +50,7 @@ impl LogReader {
             Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
             Record::Batch(batch) => {
                 self.event_bytes += body.len();
-                batch.apply(class, version)
+                batch.apply(class)
             }
         };
         self.last_row = RowHead::of(*number, body);
@@ -64,7 +63,7 @@ impl LogReader {
         for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
             if let Some(class) = &mut class {
                 self.apply(class, row)?;
-            } else if let (_, Record::Snapshot(state)) = decode(row)? {
+            } else if let Record::Snapshot(state) = decode(row.0, &row.1)? {
                 let (number, body) = row;
                 class = Some(*state);
                 self.last_row = RowHead::of(*number, body);

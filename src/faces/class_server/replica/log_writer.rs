@@ -13,9 +13,9 @@ use podlab_classroom::event::Event;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
 use podlab_classroom::recovery::{WriterId, events_after_loss};
 use podlab_classroom::schedule::Schedule;
+use podlab_classroom::stored::{NewBatch, Record, encode};
 
 use super::log_reader::LogReader;
-use super::record::{Batch, Record, encode};
 use super::{Replica, Setback, Submission, Work};
 use crate::database::{Database, RowHead, Target};
 use crate::secret::random_number;
@@ -277,7 +277,7 @@ impl LogWriter {
         }
 
         let mark = self.replica.class().mark();
-        let batch = Batch { writer: self.id, at: now(), events };
+        let batch = NewBatch { writer: self.id, at: now(), events };
         let body = encode(&Record::Batch(batch));
         for _ in 0..APPEND_TRIES_MAX {
             let own_row =

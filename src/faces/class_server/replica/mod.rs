@@ -3,7 +3,6 @@
 
 mod log_reader;
 mod log_writer;
-mod record;
 pub mod stored_classes;
 
 use std::sync::{Arc, Mutex, MutexGuard};

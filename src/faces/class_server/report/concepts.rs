@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use podlab_engine::{Sort, SortedMap};
-use podlab_session::grade::{GoalResult, Grade, concepts};
+use podlab_session::grade::{GoalResult, Grade};
 
 use super::{Report, has_work, questions};
 
@@ -25,7 +25,7 @@ impl Report {
         for person in &self.people {
             let mut own = SortedMap::<&str, Vec<&Grade>>::new();
             for grade in person.grades().filter(|grade| has_work(grade)) {
-                concepts(grade).iter().for_each(|it| own.entry(it).or_default().push(grade));
+                grade.concepts().iter().for_each(|it| own.entry(it).or_default().push(grade));
             }
             for (concept, grades) in own {
                 all.entry(concept)

@@ -4,7 +4,6 @@ use std::io::Write;
 use std::path::Path;
 use std::time::Duration;
 
-use podlab_class_server::client::seat_secret;
 use podlab_class_server::secret::{SECRET_LENGTH, random_number};
 use podlab_classroom::protocol::normalized;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
@@ -47,7 +46,7 @@ pub fn join(
     }
 
     let runtime = runtime()?;
-    let code = match (seat_secret(&args.connection.address), args.code.as_deref()) {
+    let code = match (args.connection.address.seat_secret(), args.code.as_deref()) {
         (None, None | Some("")) => {
             return Err(Failure::input("specify the class code after the address"));
         }

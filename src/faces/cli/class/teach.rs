@@ -12,7 +12,10 @@ use podlab_class_server::client::Client;
 use podlab_class_server::results::file_name;
 use podlab_class_server::secret::random_number;
 use podlab_class_server::server::ATTEMPTS_PATH;
-use podlab_classroom::protocol::{AttemptId, ClientId, Request, TEACHER_PATH, TeacherAction};
+use podlab_classroom::protocol::{
+    AttemptId, ClientId, PODLAB_VERSION, TEACHER_PATH, TeacherAction, TeacherRequest,
+};
+use podlab_classroom::recovery::Known;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::LanguageTag;
 use podlab_session::attempt::Header;
@@ -91,8 +94,16 @@ pub fn teach(
 
 /// If this does not arrive, the server notices a little later that the app is gone.
 async fn leave_seat(client: &Client, id: ClientId, secret: &str) {
-    let action = Some(TeacherAction::Watch(None));
-    let body = json!(Request { client: id, since: u64::MAX, have: None, action }).to_string();
+    let request = TeacherRequest {
+        podlab: PODLAB_VERSION.to_owned(),
+        client: id,
+        since: u64::MAX,
+        have: None,
+        known: Known::default(),
+        action: Some(TeacherAction::Watch(None)),
+        plea: None,
+    };
+    let body = json!(request).to_string();
     drop(timeout(LEAVE_TIME_MAX, client.request(TEACHER_PATH, secret, Some(body))).await);
 }
 

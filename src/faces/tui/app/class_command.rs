@@ -7,9 +7,8 @@ use podlab_app::class::teacher::Teacher;
 use podlab_app::locale::Locale;
 use podlab_app::symbols::Meaning;
 use podlab_classroom::failures::Intervention;
-use podlab_classroom::programme::{Pace, Wish};
+use podlab_classroom::programme::Pace;
 use podlab_classroom::protocol::Order;
-use podlab_classroom::teacher_client;
 
 use super::demonstration;
 use super::ui::Ui;
@@ -45,7 +44,7 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
         }
         ClassCommand::ShowAnswers => stack.push(Box::<AnswerList>::default()),
         ClassCommand::ShowResults => {
-            teacher_client::request_scoreboard(&mut teacher.client);
+            teacher.client.request_scoreboard();
             stack.push(Box::<ResultList>::default());
         }
         ClassCommand::ChooseLesson => stack.push(Box::new(teacher_menus::lessons(teacher, locale))),
@@ -65,29 +64,21 @@ pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
         ClassCommand::TogglePause => teacher.order(Order::Pause(!teacher.are_targets_paused())),
         ClassCommand::Order(order) => teacher.order(order),
         ClassCommand::SendChallenge => teacher.send_challenge(),
-        ClassCommand::ExtraTime(minutes) => {
-            teacher_client::give_extra_time(&mut teacher.client, seats, minutes)
-        }
-        ClassCommand::ExtendClass { hours } => {
-            teacher_client::extend_class(&mut teacher.client, hours)
-        }
-        ClassCommand::SendFailure(deed) => {
-            teacher_client::intervene(&mut teacher.client, seats, Intervention::Lab(deed))
-        }
-        ClassCommand::Merge(merge) => teacher_client::merge_seats(&mut teacher.client, merge),
+        ClassCommand::ExtraTime(minutes) => teacher.client.give_extra_time(seats, minutes),
+        ClassCommand::ExtendClass { hours } => teacher.client.extend_class(hours),
+        ClassCommand::SendFailure(deed) => teacher.client.intervene(seats, Intervention::Lab(deed)),
+        ClassCommand::Merge(merge) => teacher.client.merge_seats(merge),
         ClassCommand::ToggleSharing => teacher.toggle_sharing(),
         ClassCommand::Present(exhibit) => demonstration::present(ui, exhibit),
         ClassCommand::GoOnPresenting(lesson) => demonstration::present_again(ui, &lesson),
-        ClassCommand::Post(post) => teacher_client::post(&mut teacher.client, post),
+        ClassCommand::Post(post) => teacher.client.post(post),
         ClassCommand::End => teacher.client.end(),
-        ClassCommand::TogglePace => {
-            teacher.client.wish(Wish::Pace(match teacher.client.programme.pace {
-                Pace::Teacher => Pace::Own,
-                Pace::Own => Pace::Teacher,
-            }))
-        }
+        ClassCommand::TogglePace => teacher.client.set_pace(match teacher.client.programme.pace {
+            Pace::Teacher => Pace::Own,
+            Pace::Own => Pace::Teacher,
+        }),
         ClassCommand::Release(exam) => {
-            teacher.client.wish(Wish::Release(exam));
+            teacher.client.release_answers(exam);
             let values = [("name", locale.text("class-everybody").into())];
             notifier.show(locale.with("class-sent", &values), Meaning::Good);
         }

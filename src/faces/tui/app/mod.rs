@@ -610,17 +610,17 @@ impl App {
             pane.reload(&mut self.ui, scenario);
         }
     }
-}
 
-/// Whether the cluster runs at no more than its usual speed, and nothing waits for the next frame.
-#[must_use]
-pub fn is_only_watched(app: &App) -> bool {
-    let is_slow = app.session().is_some_and(|session| session.pace().speed() <= 1_000);
-    let is_awaited = app.is_command_running()
-        || app.is_loading()
-        || app.is_serving()
-        || app.ui.class.is_some()
-        || app.ui.screen_with_work().is_some()
-        || lab::has_work(&app.ui);
-    app.is_running() && is_slow && !is_awaited
+    /// Whether the cluster runs at no more than its usual speed, and nothing waits for the next frame.
+    #[must_use]
+    pub fn is_only_watched(&self) -> bool {
+        let is_slow = self.session().is_some_and(|session| session.pace().speed() <= 1_000);
+        let is_awaited = self.is_command_running()
+            || self.is_loading()
+            || self.is_serving()
+            || self.ui.class.is_some()
+            || self.ui.screen_with_work().is_some()
+            || lab::has_work(&self.ui);
+        self.is_running() && is_slow && !is_awaited
+    }
 }

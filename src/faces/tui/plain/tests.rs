@@ -194,8 +194,7 @@ fn the_keys_that_a_message_recommends_can_be_typed_as_a_line() {
     let mut learner = Learner::new();
     assert!(learner.types(&["pending-cpu", "fault power off node-1"]).contains("? x"));
     assert!(learner.types(&["? x"]).contains("fault power on"));
-    assert!(learner.types(&["esc x"]).contains("fault power on"));
-    assert!(learner.types(&["esc :storage"]).contains("[Storage]"));
+    assert!(learner.types(&["? :storage"]).contains("[Storage]"));
 }
 
 #[slow]

@@ -7,7 +7,6 @@ use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
 
 use podlab_app::guidance::statements::looks_like_command;
-use podlab_app::guidance::story_code::as_shown;
 use podlab_app::guidance::story_code::commands_in_block;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::yaml_lines;
@@ -104,7 +103,7 @@ impl Writer {
             Node::Code(code) => {
                 let style = self.theme.style(Meaning::Key);
                 self.code_pieces.push(self.pieces.len());
-                self.pieces.push((as_shown(code).into_owned(), style));
+                self.pieces.push((code.to_owned(), style));
             }
             Node::LineBreak => self.flush(),
             Node::Rule => {

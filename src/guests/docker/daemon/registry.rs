@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_machine::RegistryState;
-use podlab_machine::image::catalogue::stand_in_base;
 use podlab_machine::image::{OWN_REGISTRY, Reference};
 
 use super::{Call, names};
@@ -94,7 +93,7 @@ impl Call<'_> {
     /// What a build takes in place of an image that the catalogue lacks.
     pub(crate) fn stand_in_base(&self, reference: &Reference) -> Option<Arc<Image>> {
         let is_reachable = self.state_of(reference) == RegistryState::Reachable;
-        let base = stand_in_base(self.machine.catalogue(), reference).filter(|_| is_reachable)?;
+        let base = self.machine.catalogue().stand_in_base(reference).filter(|_| is_reachable)?;
         Some(Arc::new(Image::from_catalogue(base)))
     }
 

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use podlab_classroom::failures::Intervention;
-use podlab_classroom::teacher_client;
 use podlab_engine::{SimDuration, Sort};
 use podlab_scenario::catch_up::CatchUp;
 use podlab_session::Session;
@@ -89,6 +88,6 @@ pub fn session_of_class(teacher: &Teacher, lesson: usize) -> Option<Session> {
 pub fn bring_to(teacher: &mut Teacher, lesson: usize, step: usize) -> Result<(), NoWay> {
     let way = way_in_class(teacher, lesson, step)?;
     let seats = teacher.targets();
-    teacher_client::intervene(&mut teacher.client, seats, Intervention::CatchUp { lesson, way });
+    teacher.client.intervene(seats, Intervention::CatchUp { lesson, way });
     Ok(())
 }

@@ -3,8 +3,6 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use podlab_classroom::course;
-use podlab_classroom::guests;
 use podlab_classroom::protocol::SeatId;
 use podlab_classroom::teacher_client::{Need, Pages};
 use podlab_engine::{Sort, SortedMap, SortedSet};
@@ -100,7 +98,7 @@ impl Desk {
         let everybody = Situation::of_all(teacher);
         let absent = absent(teacher);
 
-        let title = super::programme::title(course::of_teacher(client), context.locale);
+        let title = super::programme::title(client.course(), context.locale);
 
         let link =
             |id: &str, path: &str| DeskLink { label: context.text(id), path: path.to_owned() };
@@ -129,7 +127,7 @@ impl Desk {
 fn notes(context: &Context<'_>, teacher: &Teacher) -> Vec<Node> {
     let client = &teacher.client;
     let Some(lesson) = client.lessons.get(client.class.lesson) else { return Vec::new() };
-    let course = course::of_teacher(client);
+    let course = client.course();
     let chapter = course.and_then(|it| it.chapter_of(lesson.name()));
 
     let texts =
@@ -144,7 +142,7 @@ fn notes(context: &Context<'_>, teacher: &Teacher) -> Vec<Node> {
 
 fn absent(teacher: &Teacher) -> Vec<String> {
     let seated: SortedSet<&String> = teacher.client.seats.values().map(|it| &it.secret).collect();
-    let missing = guests::enrolled(&teacher.client).iter().filter(|(it, _)| !seated.contains(it));
+    let missing = teacher.client.enrolled().iter().filter(|(it, _)| !seated.contains(it));
 
     let mut names = Vec::from_iter(missing.map(|(_, name)| name.clone()));
     names.stable_sort();

@@ -16,10 +16,10 @@ use podlab_classroom::answers;
 use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::blackboard::{BlackboardCopy, HasBlackboard};
 use podlab_classroom::connection::Problem;
-use podlab_classroom::countdown::{self, Countdown};
+use podlab_classroom::countdown::Countdown;
 use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::seat_client::SeatClient;
-use podlab_classroom::standing::{self, Standing};
+use podlab_classroom::standing::Standing;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_session::Session;
@@ -101,8 +101,7 @@ impl ClassLink {
         match &self.role {
             Role::Seat(seat) => Countdown::of(&seat.client).map(|countdown| countdown.left),
             Role::Teacher(teacher) => {
-                let seconds =
-                    countdown::seconds_left_at(&teacher.client, teacher.client.watched()?);
+                let seconds = teacher.client.seconds_left_at(teacher.client.watched()?);
                 seconds.map(SimDuration::from_secs)
             }
         }
@@ -111,8 +110,8 @@ impl ClassLink {
     /// The author's course that the class is given.
     pub fn course(&self) -> Option<&'static podlab_scenario::course::Course> {
         match &self.role {
-            Role::Seat(seat) => podlab_classroom::course::of_seat(&seat.client),
-            Role::Teacher(teacher) => podlab_classroom::course::of_teacher(&teacher.client),
+            Role::Seat(seat) => seat.client.course(),
+            Role::Teacher(teacher) => teacher.client.course(),
         }
     }
 
@@ -147,7 +146,7 @@ impl ClassLink {
                 let answer =
                     seat.client.attempt.as_mut().and_then(|it| answers::updated(it, follow));
                 let now = Standing::of(active.session.present_lesson(), command, answer);
-                if standing::report(&mut seat.client, now) {
+                if seat.client.report_standing(now) {
                     self.unsent_micros = self.unsent_micros.max(CLOCK_MICROS - STANDING_MICROS);
                 }
             }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use podlab_classroom::answers::{self, Cost, Effect, Hindrance, Recovery, Subject};
+use podlab_classroom::answers::{Cost, Effect, Hindrance, Recovery, Subject};
 use podlab_classroom::failures::Deed;
 use podlab_classroom::protocol::SeatId;
 use podlab_engine::{SimDuration, Sort, SortedMap};
@@ -98,7 +98,7 @@ impl Fate {
 impl RoomAnswers {
     /// `None` until something has been sent to a seat in its present lesson.
     pub fn of(teacher: &Teacher, locale: &Locale) -> Option<Self> {
-        let mut latest = answers::latest(&teacher.client);
+        let mut latest = teacher.client.latest_answers();
         let subject = name(&latest.first()?.1.subject, teacher, locale);
         latest.stable_sort_by_key(|(.., effect)| match effect {
             Some(Effect::Happened(Some(cost))) => {

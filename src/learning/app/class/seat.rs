@@ -1,7 +1,6 @@
 //! The app as a seat.
 
 use podlab_classroom::countdown::Countdown;
-use podlab_classroom::guests;
 use podlab_classroom::programme::{ListedLesson, Pace};
 use podlab_classroom::protocol::{SharedScreen, grouped};
 use podlab_classroom::seat_client::SeatClient;
@@ -131,7 +130,7 @@ impl Seat {
             () if is_handed_in && self.is_at_own_pace() => ("class-seat-all-done", Meaning::Good),
             () if is_handed_in => ("class-seat-handed-in", Meaning::Good),
             () if extra_minutes > 0 => ("class-seat-extra-time", Meaning::Accent),
-            () if guests::is_guest(&self.client) => ("class-seat-guest", Meaning::Accent),
+            () if self.client.is_guest() => ("class-seat-guest", Meaning::Accent),
             () => ("class-seat", Meaning::Muted),
         };
 

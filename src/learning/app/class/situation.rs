@@ -1,9 +1,8 @@
 //! What the teacher is told of one seat, in a terminal and on a page.
 
 use podlab_classroom::protocol::{SeatId, SeatRow};
-use podlab_classroom::standing::{self, Obstacle, Standing};
+use podlab_classroom::standing::{Obstacle, Standing};
 use podlab_classroom::teacher_client::Need;
-use podlab_classroom::{countdown, graded};
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::experiment::is_stepless;
@@ -38,7 +37,7 @@ impl<'t> Situation<'t> {
         let all = client.ranking().into_iter().map(|(id, need)| {
             let seat = &client.seats[&id];
             let lesson = client.lessons.get(seat.lesson).map(|it| &**it);
-            Self { teacher, id, need, seat, lesson, standing: standing::at(client, id) }
+            Self { teacher, id, need, seat, lesson, standing: client.standing_at(id) }
         });
         all.collect()
     }
@@ -104,7 +103,7 @@ impl<'t> Situation<'t> {
     /// Such as `2/6`. Of an exam, the tasks that are complete are counted.
     fn step(&self) -> String {
         let steps = self.lesson.map_or(0, |lesson| lesson.spec().steps.len());
-        if graded::is_progress_unknown(&self.teacher.client, self.id) {
+        if self.teacher.client.is_progress_unknown(self.id) {
             return format!("?/{steps}");
         }
 
@@ -119,7 +118,7 @@ impl<'t> Situation<'t> {
     pub fn time(&self, locale: &Locale) -> String {
         let client = &self.teacher.client;
         let clock = |seconds| minutes_and_seconds(SimDuration::from_secs(seconds));
-        match countdown::seconds_left_at(client, self.id) {
+        match client.seconds_left_at(self.id) {
             _ if self.seat.is_finished => String::new(),
             Some(seconds) => locale.with("exam-time-left", &[("time", clock(seconds).into())]),
             None if self.need == Need::Away => String::new(),

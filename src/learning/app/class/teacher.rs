@@ -2,9 +2,8 @@
 
 use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::blackboard::{self, Post};
-use podlab_classroom::guests;
 use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
-use podlab_classroom::teacher_client::{self, TeacherClient};
+use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::{Sort, SortedSet};
 use podlab_scenario::catalog;
 use podlab_session::Session;
@@ -60,7 +59,7 @@ impl Teacher {
     }
 
     pub fn is_guest(&self, seat: &SeatRow) -> bool {
-        let enrolled = guests::enrolled(&self.client);
+        let enrolled = self.client.enrolled();
         !enrolled.is_empty() && !enrolled.contains_key(&seat.secret)
     }
 
@@ -115,7 +114,7 @@ impl Teacher {
     pub fn send_challenge(&mut self) {
         self.stop_sharing();
         let seats = self.targets();
-        teacher_client::add_lesson(&mut self.client, seats, catalog::HARDEN.to_owned());
+        self.client.add_lesson(seats, catalog::HARDEN.to_owned());
     }
 
     pub fn watch(&mut self, seat: SeatId) {
@@ -158,7 +157,7 @@ impl Teacher {
         let commands = blackboard::fitting(&lines);
         if commands != *posted {
             posted.clone_from(&commands);
-            teacher_client::post(&mut self.client, Post::Commands(commands));
+            self.client.post(Post::Commands(commands));
         }
     }
 

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use podlab_classroom::graded::counted_points;
 use podlab_classroom::handout::is_withheld;
 use podlab_engine::SimDuration;
 use podlab_scenario::assessment::AssessmentKind;
@@ -319,7 +318,7 @@ fn verdict(context: &Context<'_>, session: &Session) -> String {
     let mut score = session.lesson().score();
     // Only the server's replay can tell which points are the teacher's.
     let seat = context.class.and_then(ClassLink::seat).filter(|_| has_teacher_typed(session));
-    if let Some(points) = seat.and_then(|seat| counted_points(&seat.client)) {
+    if let Some(points) = seat.and_then(|seat| seat.client.counted_points()) {
         score.points = points;
     }
     let assessment = lesson.assessment().expect("only assessments have a report");

@@ -1,6 +1,5 @@
 //! What the code in a story stands for: a command, a key of the app, or only a name.
 
-use std::borrow::Cow;
 use std::ops::Range;
 
 use podlab_scenario::markdown::CodeBlock;
@@ -71,20 +70,8 @@ pub struct NamedKey {
     pub hint: &'static str,
 }
 
-/// Up to 0.5, stories wrote `esc x` for `? x`. Other code stays, such as vim's `esc :wq`.
-#[must_use]
-pub fn as_shown(code: &str) -> Cow<'_, str> {
-    let is_ours = |key: &&str| match key.strip_prefix(':') {
-        Some("" | "restart" | "home") => true,
-        Some(word) => View::from_word(word).is_some(),
-        None => *key == "z" || keymap::entries().iter().any(|it| it.chord.caption() == *key),
-    };
-    code.strip_prefix("esc ").filter(is_ours).map_or(code.into(), |key| format!("? {key}").into())
-}
-
 pub fn named_key(code: &str) -> Option<NamedKey> {
-    let shown = as_shown(code);
-    let (code, is_on_sheet) = shown.strip_prefix("? ").map_or((code, false), |key| (key, true));
+    let (code, is_on_sheet) = code.strip_prefix("? ").map_or((code, false), |key| (key, true));
     if code == "?" && !is_on_sheet {
         return Some(NamedKey { action: Action::LeaveShell, hint: "key-all" });
     }

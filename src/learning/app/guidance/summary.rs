@@ -2,12 +2,12 @@
 //! from here. The rest of the debrief is under "Read more".
 
 use podlab_classroom::handout::is_withheld;
+use podlab_scenario::Lesson;
 use podlab_scenario::before_after::{self, Change, Comparison, RECENT, State};
 use podlab_scenario::draw::card::CardDraw;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::incident::IncidentName;
 use podlab_scenario::markdown::{self, Document, Kind, Node};
-use podlab_scenario::{Lesson, met_text};
 use podlab_session::Branch;
 
 use crate::context::Context;
@@ -96,7 +96,7 @@ impl Choice {
             Self::ReadMore if is_whole_debrief_open(active) => active.view.reads_more_on = None,
             Self::ReadMore => active.view.reads_more_on = Some(Branch::of(&active.session)),
             Self::Dashboard => {
-                podlab_session::session::explore(&mut active.session);
+                active.session.explore();
                 active.session.pace_mut().resume();
                 active.view.lab = Default::default();
                 active.view.lab.follow(&active.session);
@@ -232,6 +232,6 @@ fn goal_row(context: &Context<'_>, lesson: &Lesson, comparison: &Comparison) -> 
     Some(Row {
         name: format!("{} {}", context.text("lesson-step"), step + 1),
         before: plain(&part.unmet),
-        after: met_text(part).map_or_else(|| context.text("summary-fixed"), plain),
+        after: part.met_text().map_or_else(|| context.text("summary-fixed"), plain),
     })
 }

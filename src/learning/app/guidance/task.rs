@@ -1,7 +1,8 @@
 //! What the learner has to do now: the task, what of it is met, and the first thing that is not.
 
+use podlab_scenario::GoalPart;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{GoalState, Lesson, Unmet, met_text};
+use podlab_scenario::{GoalState, Lesson, Unmet};
 
 use super::{assessment, ending, instruction, pages, secrets, shortcut, unmet};
 use crate::action::Action;
@@ -137,7 +138,7 @@ fn met(context: &Context<'_>, lesson: &Lesson, step: usize) -> Vec<String> {
         Some(Unmet::Hold) => parts.len(),
         _ => 0,
     };
-    let words = parts.iter().take(holding).filter_map(met_text);
+    let words = parts.iter().take(holding).filter_map(GoalPart::met_text);
     words.map(|text| context.read(text).replace('`', "")).collect()
 }
 

@@ -11,7 +11,6 @@ use podlab_scenario::experiment::{has_results, is_stepless};
 use podlab_scenario::failure::{
     self, Failure, Plan, PlanError, Progress, Protection, Script, Starter,
 };
-use podlab_scenario::lesson::explored_at;
 use podlab_scenario::{Run, waiver};
 use podlab_session::{Session, teacher};
 
@@ -621,7 +620,7 @@ impl Lab {
 }
 
 pub(crate) fn coverage(session: &Session) -> Coverage {
-    let is_explored = explored_at(session.present_lesson()).is_some();
+    let is_explored = session.present_lesson().explored_at().is_some();
     if has_results(session.scenario()) && !is_explored || timed_event::is_recorded(session) {
         Coverage::Timeline
     } else if session.present_lesson().is_sandbox() {

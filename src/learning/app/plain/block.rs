@@ -8,8 +8,6 @@ use podlab_scenario::markdown::{CodeBlock, Document, Element, Kind, Node};
 
 use crate::guidance::story_code::commands_in_block;
 
-use crate::guidance::story_code::as_shown;
-
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", tag = "kind", content = "content")]
@@ -123,7 +121,7 @@ impl Writer {
         for node in nodes {
             match node {
                 Node::Text(text) => self.text += text,
-                Node::Code(code) => self.text += &format!("`{}`", as_shown(code)),
+                Node::Code(code) => self.text += &format!("`{code}`"),
                 Node::CodeBlock(block) => {
                     self.end_paragraph();
                     self.blocks.extend(from_code(block));

@@ -7,7 +7,6 @@ use podlab_scenario::{Language, Scenario};
 use podlab_session::Session;
 use podlab_session::attempt::{
     Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines, last_work,
-    writes_file,
 };
 
 use super::attempt_key::{self, CourseKeys, is_users_experiment, lesson_of};
@@ -157,7 +156,7 @@ impl Attempts {
             && text.contains(draft::FILE)
             {
                 let attempt = Attempt::parse(&key, complete_lines(&text))?;
-                if writes_file(&attempt, draft::FILE) {
+                if attempt.writes_file(draft::FILE) {
                     return Ok(Some(StoredAttempt { key, attempt, text }));
                 }
             }

@@ -2,7 +2,7 @@
 
 use podlab_session::Session;
 use podlab_session::attempt::{
-    AttemptStore, BYTES_MAX, ENTRIES_MAX, Header, KeyLayout, Recorder, with_layout,
+    AttemptStore, BYTES_MAX, ENTRIES_MAX, Header, Recorder, with_key_runs,
 };
 
 /// Inputs are written at once, the passing of time this often.
@@ -80,7 +80,7 @@ impl Autosave {
         }
 
         if change.is_from_start || rewrites {
-            self.text += &with_layout(&std::mem::take(&mut self.new_inputs), KeyLayout::Runs);
+            self.text += &with_key_runs(&std::mem::take(&mut self.new_inputs));
             self.appended_bytes = 0;
             return store.replace(&format!("{}{}", self.text, change.clock));
         }

@@ -11,7 +11,7 @@ use podlab_scenario::incident::{self, IncidentName};
 use podlab_scenario::learning_path::LearningPath;
 use podlab_scenario::{Language, LoadError, Scenario, Size, catalog};
 use podlab_session::attempt::Summary;
-use podlab_session::progress::{Record, record_result_as};
+use podlab_session::progress::Record;
 use podlab_session::{Lesson, Progress, ProgressStore};
 
 use super::attempt_key::{self, is_users_experiment};
@@ -312,7 +312,7 @@ impl LessonList {
             None => {
                 let hints = lesson.hints_taken();
                 self.progress.record(name, lesson.current(), lesson.is_solved(), hints, seconds);
-                record_result_as(&mut self.progress, name, lesson);
+                self.progress.record_result_as(name, lesson);
             }
         }
 

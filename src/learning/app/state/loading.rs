@@ -7,7 +7,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::Coverage;
 use podlab_scenario::{Scenario, Size};
 use podlab_session::Session;
-use podlab_session::attempt::{Replay, advance_watched, scenario_hash, unverified_result};
+use podlab_session::attempt::{Replay, scenario_hash};
 
 use super::attempts::Opening;
 use crate::lab::draft;
@@ -67,7 +67,7 @@ impl Loading {
 
         // Whoever has left a sandbox broken needs its history and its repairs again, and
         // whoever opens a link has come for its result.
-        advance_watched(&mut self.replay, &mut |session| {
+        self.replay.advance_watched(&mut |session| {
             self.lab.follow(session);
             if session.present().since(self.measured_at) >= MEASURING_INTERVAL {
                 self.measured_at = session.present();
@@ -81,7 +81,7 @@ impl Loading {
     pub fn finish(self, speed: u64, locale: &Locale) -> Loaded {
         let Self { replay, mut lab, mut opening, warning, current, .. } = self;
         let diverged = replay.diverged_after();
-        let unverified = unverified_result(&replay);
+        let unverified = replay.unverified_result();
 
         let mut session = replay.finish();
         session.cancel_all_requests();

@@ -10,7 +10,7 @@ use super::command::{Button, Command};
 use super::markup::{Listing, Node, Tag};
 use super::run::Run;
 use crate::context::Context;
-use crate::guidance::story_code::{as_shown, commands_in_block, is_inline_command, named_key};
+use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
 use crate::guidance::{statements, story_commands};
 use crate::text::yaml_lines;
 
@@ -202,7 +202,6 @@ impl<'r> Reader<'r> {
     }
 
     fn code(&mut self, code: &str) -> Node {
-        let code = &*as_shown(code);
         let course = self.context.course();
         let entry = || {
             let named = course.glossary().named(code).filter(|_| self.links_names);

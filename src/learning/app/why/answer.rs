@@ -3,7 +3,6 @@
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{
     Change, Diagnosis, Health, Link, Outcome, Remedy, Subject, Trial, answer, handle_signal,
-    slips_in,
 };
 use podlab_model::Pod;
 use podlab_scenario::fault_syntax;
@@ -305,7 +304,7 @@ impl Answer {
         }
 
         // Slips change with their file and not with the cluster, and finding them takes many guesses.
-        if !has_gone_back && !is_old && !slips_in(&self.diagnosis).is_empty() {
+        if !has_gone_back && !is_old && !self.diagnosis.slips().is_empty() {
             return;
         }
 
@@ -345,8 +344,8 @@ impl Answer {
 
     pub fn rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let mut rows = vec![self.title(reader)];
-        if !slips_in(&self.diagnosis).is_empty() {
-            rows.extend(slip_note::rows(slips_in(&self.diagnosis), reader.locale));
+        if !self.diagnosis.slips().is_empty() {
+            rows.extend(slip_note::rows(self.diagnosis.slips(), reader.locale));
             let advice = self.diagnosis.remedies.iter().map(|it| reader.locale.finding(&it.advice));
             rows.extend(advice.map(|text| Row::Paragraph(text, Meaning::Text)));
             return rows;

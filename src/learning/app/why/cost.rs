@@ -14,6 +14,5 @@ pub fn costs_hint(session: &Session) -> bool {
 /// Whether the answer only repeats the note that the shell has shown for nothing.
 #[must_use]
 pub fn is_free(cluster: &Cluster, subject: &Subject) -> bool {
-    *subject == Subject::Refusal
-        && !diagnosis::slips_in(&diagnosis::diagnose(cluster, subject)).is_empty()
+    *subject == Subject::Refusal && !diagnosis::diagnose(cluster, subject).slips().is_empty()
 }

@@ -114,12 +114,12 @@ impl Diagnosis {
     pub fn cause(&self) -> &Link {
         self.links.last().expect("a verdict has a finding")
     }
-}
 
-/// The slips of a refused manifest, if that is what was found. The first is the cause.
-#[must_use]
-pub fn slips_in(diagnosis: &Diagnosis) -> &[Slip] {
-    diagnosis.remedies.first().map_or(&[], |remedy| &remedy.slips)
+    /// The slips of a refused manifest, if that is what was found. The first is the cause.
+    #[must_use]
+    pub fn slips(&self) -> &[Slip] {
+        self.remedies.first().map_or(&[], |remedy| &remedy.slips)
+    }
 }
 
 /// Examines a subject, and then whatever it depends on, until the root of its problem is found.

@@ -25,7 +25,6 @@ use podlab_engine::journal::Entry;
 use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{Plan, Purpose, Repeat, Script};
-use podlab_scenario::lesson::explored_at;
 use podlab_session::Session;
 use podlab_session::past::Past;
 use podlab_session::session::Branch;
@@ -211,7 +210,7 @@ impl LiveRun {
         if self.is_outdated(session, coverage) {
             let (branch, inherited) = (self.branch.clone(), std::mem::take(&mut self.inherited));
             let reviews = self.reviews.renewed();
-            let explored_at = explored_at(session.lesson());
+            let explored_at = session.lesson().explored_at();
             *self = Self { branch, inherited, explored_at, reviews, ..Self::default() };
         }
         if self.observer.is_none() {
@@ -249,10 +248,10 @@ impl LiveRun {
     /// Whether all has to be recorded again. An author may have saved the file.
     fn is_outdated(&self, session: &Session, coverage: Coverage) -> bool {
         let Some(observer) = &self.observer else {
-            return self.explored_at != explored_at(session.lesson());
+            return self.explored_at != session.lesson().explored_at();
         };
         let is_same_file = Arc::ptr_eq(&observer.programme.scenario, session.scenario());
-        self.explored_at != explored_at(session.lesson())
+        self.explored_at != session.lesson().explored_at()
             || coverage == Coverage::Timeline && (observer.timeline().is_none() || !is_same_file)
     }
 

@@ -1,7 +1,6 @@
 //! How long the requests of one client take, and the spans in which they are slow.
 
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_network::load::client::{answer_times, open_requests};
 use podlab_network::{Load, Outcome};
 
 use crate::recording::{Durations, Fact, Recording, State, Subject, percentile};
@@ -50,7 +49,7 @@ impl Streak {
 impl Stopwatch {
     /// `stale` counts the timeouts of requests from well before the recording.
     pub(super) fn new(client: usize, load: &Load, stale: u64) -> Self {
-        let answers = answer_times(load).clone();
+        let answers = load.answer_times().clone();
         Self {
             client,
             usual_millis: percentile(&answers, 90),
@@ -77,10 +76,10 @@ impl Stopwatch {
             });
         }
 
-        self.usual_millis = self.usual_millis.or_else(|| percentile(answer_times(load), 90));
+        self.usual_millis = self.usual_millis.or_else(|| percentile(load.answer_times(), 90));
         let Some(usual) = self.usual_millis else { return };
         let mut is_answered = false;
-        for (&millis, &total) in answer_times(load).iter() {
+        for (&millis, &total) in load.answer_times().iter() {
             let count = total - self.answers.insert(millis, total).unwrap_or(0);
             if count == 0 {
                 continue;
@@ -103,7 +102,7 @@ impl Stopwatch {
     /// Counts the requests that are already slow with the time that they have waited so far.
     pub(super) fn count_open(&self, load: &Load, recording: &mut Recording) {
         let (Some(usual), now) = (self.usual_millis, recording.until) else { return };
-        let open = open_requests(load).filter(|(sent_at, _)| *sent_at >= recording.from);
+        let open = load.open_requests().filter(|(sent_at, _)| *sent_at >= recording.from);
         let open = open.map(|(sent_at, count)| Durations {
             at: now,
             millis: now.since(sent_at).as_millis(),

@@ -117,12 +117,12 @@ impl GoalPart {
         let unmet = Text::ByLanguage(texts.map(|(tag, text)| (tag.to_owned(), text)).into());
         Self { unmet, unworded: conditions, ..Self::of_expression(check.expression()) }
     }
-}
 
-/// The few words that say that a part holds.
-#[must_use]
-pub fn met_text(part: &GoalPart) -> Option<&Text> {
-    Some(&part.met).filter(|text| !text.is_empty())
+    /// The few words that say that a part holds.
+    #[must_use]
+    pub fn met_text(&self) -> Option<&Text> {
+        Some(&self.met).filter(|text| !text.is_empty())
+    }
 }
 
 /// One condition of a goal: a `check`, an `expr`, a `script`, or a failure to survive.

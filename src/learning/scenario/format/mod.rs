@@ -40,7 +40,7 @@ use super::variant::Variant;
 pub use amount::{Amount, Share};
 pub use check::Check;
 pub use condition::Condition;
-pub use goal::{Goal, GoalPart, met_text};
+pub use goal::{Goal, GoalPart};
 pub use image::Image;
 pub(crate) use question::RightOption;
 pub use question::{Choice, Predict};

@@ -58,7 +58,7 @@ impl Lint<'_> {
                     self.text(&pointer, &part.unmet, true);
                     self.check_leak(&pointer, &part.unmet, "text");
                 }
-                if let Some(met) = crate::met_text(part) {
+                if let Some(met) = part.met_text() {
                     self.text(&format!("{at}/goal/parts/{number}/met"), met, true);
                 }
             }

@@ -75,12 +75,6 @@ pub enum RunError {
     Command { command: String, message: String },
 }
 
-/// Skips steps, and runs until the one after them is set up.
-pub fn catch_up(run: &mut Run, way: &CatchUp) {
-    run.lesson.begin_catch_up(way.clone());
-    run.run_while(way.time_max(), |run| is_busy(&run.lesson));
-}
-
 /// Tries the failures of the lesson's [board], and runs until that has ended.
 pub fn check(run: &mut Run) {
     run.lesson.checks.ask();
@@ -419,5 +413,11 @@ impl Run {
         for reply in refused.map(words::not_available).collect::<Vec<_>>() {
             self.cluster_mut().submit(reply);
         }
+    }
+
+    /// Skips steps, and runs until the one after them is set up.
+    pub fn catch_up(&mut self, way: &CatchUp) {
+        self.lesson.begin_catch_up(way.clone());
+        self.run_while(way.time_max(), |run| is_busy(&run.lesson));
     }
 }

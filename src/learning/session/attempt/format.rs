@@ -62,24 +62,6 @@ pub struct ClassRecord {
     pub answers: BTreeMap<usize, usize>,
 }
 
-/// How keystrokes are written.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub enum KeyLayout {
-    /// A line for each, which every version can read.
-    #[default]
-    Lines,
-    Runs,
-}
-
-impl KeyLayout {
-    /// The shortest layout that a version of the format has.
-    #[must_use]
-    pub fn of_version(version: u32) -> Self {
-        if version >= 3 { Self::Runs } else { Self::Lines }
-    }
-}
-
 /// Every other line, or one key of a run.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Entry {
@@ -237,17 +219,13 @@ impl Entry {
         json_line(self)
     }
 
-    pub(super) fn lines<'e>(
-        entries: impl IntoIterator<Item = &'e Self>,
-        layout: KeyLayout,
-    ) -> String {
+    pub(super) fn lines<'e>(entries: impl IntoIterator<Item = &'e Self>) -> String {
         let entries: Vec<&Self> = entries.into_iter().collect();
         let mut rest = &entries[..];
 
         let mut lines = String::new();
         while let Some(first) = rest.first() {
-            let run = if layout == KeyLayout::Runs { RunLine::leading(rest) } else { None };
-            let (line, count) = match run {
+            let (line, count) = match RunLine::leading(rest) {
                 Some((run, count)) => (json_line(&run), count),
                 None => (first.line(), 1),
             };

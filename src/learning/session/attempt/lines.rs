@@ -4,16 +4,16 @@ use podlab_cluster::Input;
 use podlab_engine::SimDuration;
 use podlab_scenario::LessonAction;
 
-use super::format::{Entry, KeyLayout};
+use super::format::Entry;
 use crate::note::Note;
 
-/// The same lines with their keys in another layout; if they cannot be read, as they are. A
+/// The same lines with their keys joined into runs; if they cannot be read, as they are. A
 /// [`Recorder`](super::Recorder) joins only the keys that it records in one call, and a learner
 /// types one at a time.
 #[must_use]
-pub fn with_layout(lines: &str, layout: KeyLayout) -> String {
+pub fn with_key_runs(lines: &str) -> String {
     match Entry::parse_all(lines, 1) {
-        Ok(entries) => Entry::lines(&entries, layout),
+        Ok(entries) => Entry::lines(&entries),
         Err(_) => lines.to_owned(),
     }
 }
@@ -30,7 +30,7 @@ pub fn without_last_input(lines: &str) -> String {
         };
 
         if entries.pop_back().is_some_and(|last| last.input.is_some()) {
-            return rest[..start].to_owned() + &Entry::lines(&entries, KeyLayout::Runs);
+            return rest[..start].to_owned() + &Entry::lines(&entries);
         }
         rest = rest[..start].trim_end();
     }

@@ -24,15 +24,15 @@ use podlab_scenario::{Scenario, load_stored};
 pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
 pub use format::{
-    BYTES_MAX, ClassRecord, ENTRIES_MAX, FORMAT, Header, KeyLayout, Summary, VERSION,
-    complete_lines, of_class_exam, scenario_hash,
+    BYTES_MAX, ClassRecord, ENTRIES_MAX, FORMAT, Header, Summary, VERSION, complete_lines,
+    of_class_exam, scenario_hash,
 };
-pub use lines::{HandIn, WorkWatch, last_work, with_layout, without_last_input};
+pub use lines::{HandIn, WorkWatch, last_work, with_key_runs, without_last_input};
 pub use own_files::{OwnFile, own_files};
 pub use recorded::{RecordedGoal, RecordedResult};
 pub use recorder::{Change, Recorder};
 pub use renamed_pods::TypingAlong;
-pub use replay::{Replay, advance_watched, unverified_result};
+pub use replay::Replay;
 pub use store::{AttemptStore, Ending};
 
 /// All that is needed to replay a session: its scenario, its seed and the learner's inputs.
@@ -43,10 +43,12 @@ pub struct Attempt {
     entries: VecDeque<Entry>,
 }
 
-/// Whether the app wrote a file with this name to the workstation during an attempt.
-#[must_use]
-pub fn writes_file(attempt: &Attempt, file: &str) -> bool {
-    attempt.entries.iter().any(|entry| matches!(&entry.input, Some(Input::WriteFile { name, .. }) if name.rsplit('/').next() == Some(file)))
+impl Attempt {
+    /// Whether the app wrote a file with this name to the workstation during an attempt.
+    #[must_use]
+    pub fn writes_file(&self, file: &str) -> bool {
+        self.entries.iter().any(|entry| matches!(&entry.input, Some(Input::WriteFile { name, .. }) if name.rsplit('/').next() == Some(file)))
+    }
 }
 
 impl Attempt {
@@ -73,7 +75,9 @@ impl Attempt {
         let entries =
             Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
 
-        // A seat with an earlier release has only the label in the text.
+        // Versions only add to the format, so what is written from here on is of the current one.
+        header.version = VERSION;
+        // The header of an older class exam has only the label in its text.
         header.is_class_exam |= is_class_exam(&scenario);
         Ok(Self { header, scenario: Arc::new(scenario), entries })
     }
@@ -109,7 +113,7 @@ impl Attempt {
                 entry.input.is_some() || entry.files.is_some() || !entry.goals.is_empty();
             has_news || *number == self.entries.len()
         });
-        Entry::lines(kept.map(|(entry, _)| entry), KeyLayout::of_version(self.header.version))
+        Entry::lines(kept.map(|(entry, _)| entry))
     }
 
     /// The text to share: without the learner's name, the name of the scenario's file, and

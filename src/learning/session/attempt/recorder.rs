@@ -6,7 +6,7 @@ use podlab_cluster::Input;
 use podlab_engine::SimTime;
 
 use super::fingerprint::Fingerprint;
-use super::format::{Entry, Files, Header, KeyLayout};
+use super::format::{Entry, Files, Header};
 use super::recorded::GoalRecord;
 use crate::session::{Branch, Session};
 
@@ -82,7 +82,7 @@ impl Recorder {
             finished: session.lesson.is_finished(),
             ..self.entry(session, session.present())
         };
-        let inputs = Entry::lines(&entries, KeyLayout::Runs);
+        let inputs = Entry::lines(&entries);
         Change { is_from_start, inputs, clock: clock.line() }
     }
 

@@ -208,34 +208,34 @@ impl Replay {
         }
         session.submit(input);
     }
-}
 
-/// Like [`Replay::advance`], but shows the session to `look` before and after each line. That
-/// returns how soon it wants to look again.
-pub fn advance_watched(
-    replay: &mut Replay,
-    look: &mut dyn FnMut(&Session) -> Option<SimDuration>,
-) -> bool {
-    let until = replay.session.elapsed() + SLICE;
-    loop {
-        let (wanted, now) = (look(&replay.session), replay.session.elapsed());
-        let Some(next) = replay.entries.front().map(|entry| entry.at) else { return false };
+    /// Like [`Replay::advance`], but shows the session to `look` before and after each line. That
+    /// returns how soon it wants to look again.
+    pub fn advance_watched(
+        &mut self,
+        look: &mut dyn FnMut(&Session) -> Option<SimDuration>,
+    ) -> bool {
+        let until = self.session.elapsed() + SLICE;
+        loop {
+            let (wanted, now) = (look(&self.session), self.session.elapsed());
+            let Some(next) = self.entries.front().map(|entry| entry.at) else { return false };
 
-        if let Some(entry) = replay.entries.pop_front_if(|entry| entry.at <= now) {
-            replay.apply(entry);
-        } else if now < until {
-            // Most happens just after an input, so the looks become rarer from there.
-            let quiet = now.saturating_sub(replay.last_input_at).max(PAUSED_KEY_TIME);
-            let at = (now + wanted.unwrap_or(quiet)).min(next).min(until);
-            replay.session.advance(replay.instant(at));
-        } else {
-            return true;
+            if let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= now) {
+                self.apply(entry);
+            } else if now < until {
+                // Most happens just after an input, so the looks become rarer from there.
+                let quiet = now.saturating_sub(self.last_input_at).max(PAUSED_KEY_TIME);
+                let at = (now + wanted.unwrap_or(quiet)).min(next).min(until);
+                self.session.advance(self.instant(at));
+            } else {
+                return true;
+            }
         }
     }
-}
 
-/// What the attempt has recorded, if that is more than its replay has reached so far.
-#[must_use]
-pub fn unverified_result(replay: &Replay) -> Option<RecordedResult> {
-    replay.recorded_goals.beyond(&replay.session.lesson)
+    /// What the attempt has recorded, if that is more than its replay has reached so far.
+    #[must_use]
+    pub fn unverified_result(&self) -> Option<RecordedResult> {
+        self.recorded_goals.beyond(&self.session.lesson)
+    }
 }

@@ -12,7 +12,7 @@ use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
 use serde::{Deserialize, Serialize};
 
 pub use self::csv::{csv_text, to_csv};
-use super::attempt::{Attempt, ClassRecord, RecordedResult, scenario_hash, unverified_result};
+use super::attempt::{Attempt, ClassRecord, RecordedResult, scenario_hash};
 use super::session::{Session, SessionError};
 use super::teacher::TeachersShare;
 use actions::Actions;
@@ -176,7 +176,7 @@ impl Grade {
         // The record says nothing about the goals of another text of the lesson.
         let sha256 = scenario_hash(&session.scenario().text);
         let recorded =
-            unverified_result(&replay).filter(|_| sha256 == scenario_hash(&header.scenario));
+            replay.unverified_result().filter(|_| sha256 == scenario_hash(&header.scenario));
         let recorded = recorded.map(|recorded| RecordedResult {
             points: recorded.points.saturating_sub(teachers.points),
             ..recorded
@@ -230,18 +230,18 @@ impl Grade {
     pub fn remarks(&self) -> String {
         self.error.clone().unwrap_or_else(|| self.notes.join("; "))
     }
-}
 
-/// What the attempt has recorded, if that is more than the grade. Nothing has verified it.
-#[must_use]
-pub fn recorded_result(grade: &Grade) -> Option<&RecordedResult> {
-    grade.details.as_ref()?.recorded.as_ref()
-}
+    /// The concepts that the lesson of a grade is about.
+    #[must_use]
+    pub fn concepts(&self) -> &[String] {
+        self.details.as_ref().map_or(&[], |details| &details.concepts)
+    }
 
-/// The concepts that the lesson of a grade is about.
-#[must_use]
-pub fn concepts(grade: &Grade) -> &[String] {
-    grade.details.as_ref().map_or(&[], |details| &details.concepts)
+    /// What the attempt has recorded, if that is more than the grade. Nothing has verified it.
+    #[must_use]
+    pub fn recorded_result(&self) -> Option<&RecordedResult> {
+        self.details.as_ref()?.recorded.as_ref()
+    }
 }
 
 fn recorded_note(recorded: &RecordedResult, points_max: u32) -> String {

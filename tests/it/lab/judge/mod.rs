@@ -163,9 +163,7 @@ impl Trial {
 
     fn check(&self) {
         costs::check(self);
-        if setting("PODLAB_JUDGE_COSTS_ONLY").is_none() {
-            self.check_recording();
-        }
+        self.check_recording();
     }
 
     fn check_recording(&self) {

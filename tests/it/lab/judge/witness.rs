@@ -7,7 +7,6 @@ use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_etcd::Revision;
 use podlab_model::Kind;
-use podlab_network::load::client::answer_times;
 use podlab_scenario::Run;
 use serde_json::{Value, json};
 
@@ -100,7 +99,7 @@ impl Witness {
             self.seen.clients.entry(load.spec.name.to_string()).or_default().push(load.total());
 
             let key = format!("latency/{}", load.spec.name);
-            for (&millis, &count) in answer_times(load).iter() {
+            for (&millis, &count) in load.answer_times().iter() {
                 if self.answers.entry(key.clone()).or_default().insert(millis, count) != Some(count)
                 {
                     self.note(&key, now, millis.into());

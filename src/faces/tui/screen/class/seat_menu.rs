@@ -5,7 +5,6 @@ use podlab_app::class::blackboard::first_line;
 use podlab_app::class::programme::{exam_question, label, place, title};
 use podlab_app::class::seat::Seat;
 use podlab_app::locale::Locale;
-use podlab_classroom::course;
 use podlab_classroom::programme::ListedLesson;
 use podlab_session::Session;
 
@@ -44,14 +43,14 @@ pub(crate) fn menu(
     }
 
     let items = items.into_iter().map(|(id, command)| (locale.text(id), command)).collect();
-    Menu::new(title(course::of_seat(&seat.client), locale), items).with_note(seat.code_text(locale))
+    Menu::new(title(seat.client.course(), locale), items).with_note(seat.code_text(locale))
 }
 
 /// The programme, with the cursor on the next lesson.
 pub(crate) fn lessons(seat: &Seat, locale: &Locale, session: Option<&Session>) -> Menu {
     let lessons = &seat.client.programme.lessons;
     let items = lessons.iter().zip(1_usize..).map(|(lesson, number)| {
-        let place = place(course::of_seat(&seat.client), lesson, number, locale);
+        let place = place(seat.client.course(), lesson, number, locale);
         let label = format!("{place} {}", label(lesson, locale, session));
         (label, open(lesson, locale))
     });

@@ -9,9 +9,8 @@ use podlab_app::class::teacher::Teacher;
 use podlab_app::lab::words;
 use podlab_app::locale::Locale;
 use podlab_classroom::blackboard::{HasBlackboard, Post};
-use podlab_classroom::course;
 use podlab_classroom::failures::Deed;
-use podlab_classroom::guests::{self, Merge};
+use podlab_classroom::guests::Merge;
 use podlab_classroom::programme::{ListedLesson, Pace};
 use podlab_classroom::protocol::{Instruction, Order, SeatRow, grouped};
 use podlab_engine::Sort;
@@ -237,7 +236,7 @@ pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     let lessons = &teacher.client.programme.lessons;
     let items = lessons.iter().zip(1_usize..).map(|(lesson, number)| {
         let title = locale.read(&lesson.title);
-        let place = programme::place(course::of_teacher(&teacher.client), lesson, number, locale);
+        let place = programme::place(teacher.client.course(), lesson, number, locale);
         (format!("{place} {title}"), send(lesson, teacher, locale))
     });
 
@@ -324,7 +323,7 @@ fn extensions(title: String, seconds_left: u64, locale: &Locale) -> Menu {
 
 /// The people on the roster, with the cursor on the name that begins most like the guest's.
 fn people(guest: &SeatRow, teacher: &Teacher, locale: &Locale) -> Menu {
-    let mut people = Vec::from_iter(guests::enrolled(&teacher.client).iter());
+    let mut people = Vec::from_iter(teacher.client.enrolled().iter());
     people.stable_sort_by_key(|(_, name)| name.to_lowercase());
 
     let items = people.iter().map(|&(secret, name)| {
