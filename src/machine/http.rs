@@ -143,7 +143,7 @@ pub fn reason_phrase(status: u16) -> &'static str {
 pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError> {
     let (rest, is_secure) = match url.strip_prefix("https://") {
         Some(rest) => (rest, true),
-        None => (url.strip_prefix("http://").unwrap_or(url), false),
+        None => (url.trim_prefix("http://"), false),
     };
 
     let (place, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));

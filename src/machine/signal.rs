@@ -152,7 +152,7 @@ impl FromStr for Signal {
 
     fn from_str(text: &str) -> Result<Self, UnknownSignal> {
         let upper = text.to_ascii_uppercase();
-        let name = upper.strip_prefix("SIG").unwrap_or(&upper);
+        let name = upper.trim_prefix("SIG");
         let known = match name.parse() {
             Ok(number) => Self::from_number(number),
             Err(_) => Self::ALL.into_iter().find(|signal| signal.short_name() == name),

@@ -48,7 +48,7 @@ fn run_command(cluster: &mut Cluster, line: &str) -> String {
     }
     let (code, text) = cluster.outcome_of(number).unwrap();
     let text = mask_hashes(text);
-    let text = text.strip_prefix(FIRST_LINES).unwrap_or(&text);
+    let text = text.trim_prefix(FIRST_LINES);
     if code == 0 { text.to_owned() } else { format!("{text}[exit {code}]\n") }
 }
 

@@ -75,7 +75,7 @@ fn found_type(message: &str) -> &'static str {
         ("sequence", "array"),
         ("null", "null"),
     ];
-    let rest = message.strip_prefix("invalid type: ").unwrap_or(message);
+    let rest = message.trim_prefix("invalid type: ");
     kinds.iter().find(|(word, _)| rest.starts_with(word)).map_or("value", |(_, go)| go)
 }
 
@@ -91,7 +91,7 @@ fn expected_type(message: &str) -> &str {
         "a map" => "map[string]string",
         "a sequence" => "[]string",
         "f64" => "float64",
-        other => other.strip_prefix("struct ").unwrap_or(other),
+        other => other.trim_prefix("struct "),
     }
 }
 

@@ -54,7 +54,7 @@ pub fn indent(json: &str) -> String {
 
         text.push(ch);
         match ch {
-            '"' => in_string = !in_string,
+            '"' => in_string.toggle(),
             '\\' => text.extend(chars.next()),
             _ if in_string => {}
             // An empty object or list stays on one line.

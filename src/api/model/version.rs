@@ -49,7 +49,7 @@ impl FromStr for Version {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let number = text.strip_prefix('v').unwrap_or(text);
+        let number = text.trim_prefix('v');
         Self::releases().rfind(|release| release.number() == number).ok_or_else(|| {
             let oldest = Self::OLDEST;
             format!(

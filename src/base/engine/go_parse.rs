@@ -19,7 +19,7 @@ pub fn boolean(text: &str) -> Result<bool, String> {
 /// # Errors
 /// Go's message.
 pub fn duration(text: &str) -> Result<i64, String> {
-    let mut rest = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let mut rest = text.trim_prefix(['+', '-']);
     if rest == "0" {
         return Ok(0);
     }

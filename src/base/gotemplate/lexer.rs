@@ -213,7 +213,7 @@ impl<'s> Lexer<'s> {
 
     fn number(&mut self) -> Result<(), String> {
         let rest = self.rest();
-        let unsigned = rest.strip_prefix(['+', '-']).unwrap_or(rest);
+        let unsigned = rest.trim_prefix(['+', '-']);
         let (radix, mut after) = match unsigned.as_bytes() {
             [b'0', b'x' | b'X', ..] => (16, &unsigned[2..]),
             [b'0', b'o' | b'O', ..] => (8, &unsigned[2..]),
@@ -226,9 +226,9 @@ impl<'s> Lexer<'s> {
         if let Some(exponent) =
             after.strip_prefix(if radix == 16 { ['p', 'P'] } else { ['e', 'E'] })
         {
-            after = skip_digits(exponent.strip_prefix(['+', '-']).unwrap_or(exponent), 10);
+            after = skip_digits(exponent.trim_prefix(['+', '-']), 10);
         }
-        after = after.strip_prefix('i').unwrap_or(after);
+        after = after.trim_prefix('i');
 
         let length = rest.len() - after.len();
         if let Some(next) = after.chars().next().filter(|next| is_alphanumeric(*next)) {

@@ -11,7 +11,7 @@ pub(crate) enum Number {
 /// Go's `strconv.ParseInt` with base 0: `-12`, `0x1F`, `0o17`, `017`, `0b11`, `1_000`.
 #[must_use]
 pub fn parse_integer(written: &str) -> Option<i64> {
-    let unsigned = written.strip_prefix(['+', '-']).unwrap_or(written).to_ascii_lowercase();
+    let unsigned = written.trim_prefix(['+', '-']).to_ascii_lowercase();
     if unsigned.starts_with('_')
         || unsigned.ends_with('_')
         || unsigned.contains("__")

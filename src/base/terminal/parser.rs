@@ -96,7 +96,7 @@ impl Parser {
     }
 
     fn take_text(&mut self) -> String {
-        String::from_utf8_lossy(&std::mem::take(&mut self.pending)).into_owned()
+        String::from_utf8_lossy_owned(std::mem::take(&mut self.pending))
     }
 
     fn continue_letter(&mut self, byte: u8, emit: &mut dyn FnMut(Token)) {

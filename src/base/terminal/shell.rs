@@ -95,7 +95,7 @@ fn unescaped(text: &str) -> String {
             rest = &escape[3..];
         } else {
             line.push('\\');
-            rest = escape.strip_prefix('\\').unwrap_or(escape);
+            rest = escape.trim_prefix('\\');
         }
     }
 

@@ -72,9 +72,7 @@ impl Attribute {
         if self.tag != der::BMP_STRING {
             return String::from_utf8_lossy(&self.bytes).into_owned();
         }
-        let (pairs, _) = self.bytes.as_chunks();
-        let units: Vec<u16> = pairs.iter().map(|pair| u16::from_be_bytes(*pair)).collect();
-        String::from_utf16_lossy(&units)
+        String::from_utf16be_lossy(&self.bytes)
     }
 
     /// The attribute of this type whose value is the next element.

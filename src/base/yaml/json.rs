@@ -74,7 +74,7 @@ fn count_values(text: &str, budget: &mut Budget) -> Result<(), ReadError> {
                 false
             }
             b'"' => {
-                is_in_string = !is_in_string;
+                is_in_string.toggle();
                 depth == 0
             }
             b'\\' if is_in_string => {

@@ -123,7 +123,7 @@ fn number(text: &str) -> Option<(Number, &'static str)> {
 /// Go's `ParseInt` with base 0. What does not fit an `i64` becomes a float on its way through JSON.
 fn integer(text: &str) -> Option<Number> {
     let negative = text.starts_with('-');
-    let body = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let body = text.trim_prefix(['+', '-']);
     let lower = body.to_ascii_lowercase();
     let (digits, radix) = match lower.as_bytes() {
         [b'0', b'x', ..] => (&lower[2..], 16),
@@ -150,11 +150,9 @@ fn integer(text: &str) -> Option<Number> {
 /// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`; a float without fraction prints, and so
 /// returns, as an integer.
 fn float(text: &str) -> Option<Number> {
-    let body = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let body = text.trim_prefix(['+', '-']);
     let (mantissa, exponent) = match body.split_once(['e', 'E']) {
-        Some((mantissa, exponent)) => {
-            (mantissa, Some(exponent.strip_prefix(['+', '-']).unwrap_or(exponent)))
-        }
+        Some((mantissa, exponent)) => (mantissa, Some(exponent.trim_prefix(['+', '-']))),
         None => (body, None),
     };
 

@@ -137,7 +137,7 @@ pub fn pointer_of_field(path: &str) -> String {
         let (step, after) = if let Some(inside) = rest.strip_prefix('[') {
             inside.split_once(']').unwrap_or((inside, ""))
         } else {
-            let dotless = rest.strip_prefix('.').unwrap_or(rest);
+            let dotless = rest.trim_prefix('.');
             dotless.split_at(dotless.find(['.', '[']).unwrap_or(dotless.len()))
         };
         pointer.push('/');

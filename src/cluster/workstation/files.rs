@@ -99,5 +99,5 @@ pub fn absolute_path(name: &str) -> String {
 }
 
 fn parts(name: &str) -> Vec<String> {
-    path::parts(HOME, name.strip_prefix("~/").unwrap_or(name))
+    path::parts(HOME, name.trim_prefix("~/"))
 }

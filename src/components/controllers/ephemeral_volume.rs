@@ -101,7 +101,7 @@ impl Controller for EphemeralVolumeController {
         };
 
         let name = claim.name();
-        let volume = name.strip_prefix(&format!("{}-", key.name)).unwrap_or(name);
+        let volume = name.trim_prefix(&format!("{}-", key.name));
         let text = format!("ephemeral volume {volume}: create PVC {name}: {status}");
         let uid = claim.controller().map(|pod| pod.uid.clone());
         let pod = ObjectReference { uid, ..core_reference(key) };

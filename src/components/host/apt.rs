@@ -81,7 +81,7 @@ impl AptError {
 
         if let Some(long) = name.strip_prefix("--") {
             // Every switch can be negated.
-            let switch = long.strip_prefix("no-").unwrap_or(long);
+            let switch = long.trim_prefix("no-");
             let mut real = OTHER_OPTIONS.split(' ').chain(OPTIONS.split(' '));
             if !real.any(|one| [long, switch].contains(&one.trim_start_matches('-'))) {
                 return Self::UnknownOption(option.to_owned());

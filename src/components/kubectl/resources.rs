@@ -82,7 +82,7 @@ pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
     // In `pods.v1`, kubectl takes `v1` for a group. A group or a short name must be in lower case.
     let (name, rest) = word.split_once('.').unwrap_or((word, ""));
     let is_misspelt = |short: &&str| *short != name && short.eq_ignore_ascii_case(name);
-    Kind::from_word(word.strip_suffix('.').unwrap_or(word))
+    Kind::from_word(word.trim_suffix('.'))
         .filter(|_| rest != "v1" && rest == rest.to_lowercase())
         .filter(|kind| !kind.info().short_names.iter().any(is_misspelt))
         .ok_or_else(|| missing_type_error(word))

@@ -70,7 +70,7 @@ pub fn file_name(id: AttemptId) -> String {
 }
 
 pub(super) fn id_of_file(name: &str) -> Option<AttemptId> {
-    let (seat, number) = name.strip_prefix("seat-")?.strip_suffix(".jsonl")?.split_once('-')?;
+    let (seat, number) = name.strip_circumfix("seat-", ".jsonl")?.split_once('-')?;
     Some(AttemptId {
         seat: seat.parse().ok()?,
         number: number.parse::<usize>().ok()?.checked_sub(1)?,

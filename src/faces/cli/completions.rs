@@ -40,7 +40,7 @@ pub(crate) fn script(shell: Shell) -> String {
 
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut program, "podlab", &mut script);
-    let mut script = String::from_utf8_lossy(&script).into_owned();
+    let mut script = String::from_utf8_lossy_owned(script);
 
     let [scenarios, failures] = [scenarios, failures].map(|names| names.join(" "));
     if shell == Shell::Zsh {

@@ -133,7 +133,7 @@ fn unquoted(value: &str) -> String {
     let mut letters = value.chars();
     while let Some(letter) = letters.next() {
         match letter {
-            '"' => is_quoted = !is_quoted,
+            '"' => is_quoted.toggle(),
             '\\' => plain.extend(letters.next()),
             '#' | ';' if !is_quoted => break,
             _ => plain.push(letter),

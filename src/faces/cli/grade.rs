@@ -68,7 +68,7 @@ pub fn grade(
     for given in args.paths.iter().chain(&own) {
         for path in attempts_in(given)? {
             let name = if given.is_dir() && args.paths.len() <= 1 {
-                path.strip_prefix(given).unwrap_or(&path)
+                path.trim_prefix(given)
             } else {
                 &path
             };

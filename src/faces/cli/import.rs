@@ -108,7 +108,7 @@ impl Origin {
         } else if source.exists() {
             dump.read_text(&name, &read_text(source)?)
         } else {
-            let context = name.strip_prefix("context:").unwrap_or(&name);
+            let context = name.trim_prefix("context:");
             return import_context::read(context, &self.namespace, dump);
         };
         read.map_err(Failure::input)

@@ -104,7 +104,7 @@ impl Repository {
         // Messages name the files from the current folder if they can.
         let current = Path::new(".").canonicalize()?;
         Ok(Self {
-            root: root.strip_prefix(current).unwrap_or(root).to_owned(),
+            root: root.trim_prefix(current).to_owned(),
             part: String::new(),
             ways: Ways { all: Vec::from_iter(ways.reduce(Way::and)), unused: Vec::new() },
             unreadable: Vec::new(),

@@ -191,7 +191,7 @@ fn experiments_beside_manifests(folder: &Path) -> Option<Vec<String>> {
             if !is_stepless_text(&text) {
                 return None;
             }
-            experiments.push(file.strip_prefix(".").unwrap_or(&file).display().to_string());
+            experiments.push(file.trim_prefix(".").display().to_string());
         }
     }
     if experiments.is_empty() {

@@ -45,7 +45,7 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
 
 /// A trace after a failed command would describe a cluster that the user did not ask for.
 fn run_command(session: &mut Session, line: &str) -> Result<(), Failure> {
-    let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
+    let invocation = session.kubectl(line.trim_prefix("kubectl "));
     session.run_until_done(invocation, COMMAND_TIME_MAX);
 
     match session.cluster().outcome_of(invocation) {

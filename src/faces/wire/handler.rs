@@ -1,6 +1,5 @@
 //! The HTTP handler: authenticates and routes a request, and builds its response.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -51,7 +50,7 @@ pub struct Peer(pub Option<Arc<User>>);
 pub async fn handle(
     state: Arc<ServerState>,
     request: HttpRequest<Body>,
-) -> Result<Response<Body>, Infallible> {
+) -> Result<Response<Body>, !> {
     let encoding = Encoding::json(
         &Query::parse(request.uri().query()),
         header_value(request.headers(), "user-agent"),

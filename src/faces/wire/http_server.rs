@@ -3,7 +3,6 @@
 //! hyper is compiled anew for each type of stream and service, and tokio's task machinery for each
 //! type of future. Everything is boxed here, so that the program has one copy of each.
 
-use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::time::Duration;
 
@@ -51,7 +50,7 @@ pub fn serve_connection(
     handler: Handler,
 ) -> BoxFuture<'static, ()> {
     let service = service_fn(move |request: Request<Incoming>| {
-        handler(request.map(Body::new)).map(Ok::<_, Infallible>)
+        handler(request.map(Body::new)).map(Ok::<_, !>)
     });
 
     Box::pin(async move {

@@ -46,7 +46,7 @@ pub(crate) fn cut(text: &str, width: usize, kept: usize, mark: &str) -> String {
 
 /// The first twelve digits of an id.
 pub(crate) fn short(id: &str) -> &str {
-    let digits = id.strip_prefix("sha256:").unwrap_or(id);
+    let digits = id.trim_prefix("sha256:");
     digits.get(..12).unwrap_or(digits)
 }
 

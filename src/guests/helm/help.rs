@@ -107,7 +107,7 @@ impl Manual {
             let (command, earlier) =
                 commands.split_last_mut().expect("the manual starts with a command");
             if let Some(text) = line.strip_prefix('>') {
-                command.text.push(text.strip_prefix(' ').unwrap_or(text));
+                command.text.push(text.trim_prefix(' '));
             } else if let Some(groups) = line.strip_prefix("+ ") {
                 let named =
                     earlier.iter().filter(|group| groups.split(' ').any(|name| name == group.path));

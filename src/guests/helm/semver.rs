@@ -24,7 +24,7 @@ impl Version {
 
     /// Also reads `1.x` and `*`, and tells how many numbers were given.
     fn parse_partial(text: &str) -> Option<(Self, usize)> {
-        let text = text.strip_prefix('v').unwrap_or(text);
+        let text = text.trim_prefix('v');
         let (text, metadata) = split_label(text, '+')?;
         let (core, prerelease) = split_label(text, '-')?;
 

@@ -48,7 +48,7 @@ impl Helm {
     pub(crate) fn possible_paths(&self) -> Vec<String> {
         let paths = self.arguments.iter().map(|word| match word.rsplit_once('=') {
             Some((_, value)) => value,
-            None => word.strip_prefix("-f").unwrap_or(word),
+            None => word.trim_prefix("-f"),
         });
         paths.map(str::to_owned).collect()
     }

@@ -44,7 +44,7 @@ struct Process {
 
 /// The script that the body of a route names.
 pub(super) fn named_in(body: &str) -> Option<&str> {
-    body.strip_prefix("${run:")?.strip_suffix('}')
+    body.strip_circumfix("${run:", '}')
 }
 
 impl Scripts {

@@ -138,7 +138,7 @@ impl Scope {
         // One dash or two, as Go's package `flag` allows.
         for (index, argument) in arguments.iter().enumerate() {
             let Some(option) = argument.strip_prefix('-') else { continue };
-            let option = option.strip_prefix('-').unwrap_or(option);
+            let option = option.trim_prefix('-');
             match option.split_once('=') {
                 Some((found, value)) if found == name => return Some(value.to_owned()),
                 None if option == name => return arguments.get(index + 1).cloned(),

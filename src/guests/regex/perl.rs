@@ -187,7 +187,7 @@ impl Translator<'_> {
 fn counted_length(text: &str) -> Option<usize> {
     let inner = text.strip_prefix('{').filter(|inner| inner.starts_with(is_digit))?;
     let after_least = inner.trim_start_matches(is_digit);
-    let after_most = after_least.strip_prefix(',').unwrap_or(after_least);
+    let after_most = after_least.trim_prefix(',');
     let rest = after_most.trim_start_matches(is_digit).strip_prefix('}')?;
     Some(text.len() - rest.len())
 }

@@ -75,7 +75,7 @@ impl Document {
             return Err(ReadError::TooLarge);
         }
 
-        let body = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes);
+        let body = bytes.trim_prefix(BYTE_ORDER_MARK);
         let raw_lines = body.split_inclusive(|byte| *byte == b'\n');
         let is_dos = body.contains(&b'\n')
             && raw_lines.clone().all(|line| line.ends_with(b"\r\n") || !line.ends_with(b"\n"));
@@ -86,8 +86,7 @@ impl Document {
         };
 
         let end = format.line_end();
-        let lines =
-            raw_lines.map(|line| glyph::decode(line.strip_suffix(end).unwrap_or(line)).into());
+        let lines = raw_lines.map(|line| glyph::decode(line.trim_suffix(end)).into());
         Ok(Self { lines: lines.collect(), format, bytes: body.len() })
     }
 }

@@ -306,7 +306,7 @@ impl InputBuffer {
     /// Whether the last line cannot have ended the here-document. Parsing a long one after each of
     /// its lines would take quadratic time.
     fn is_within_document(&self) -> bool {
-        let line = self.text.strip_suffix(b"\n").unwrap_or(&self.text);
+        let line = self.text.trim_suffix(b"\n");
         self.awaited_delimiter.as_ref().is_some_and(|end| !line.ends_with(end.as_bytes()))
     }
 

@@ -289,7 +289,7 @@ impl Printer {
 /// A part of the head of `for ((…))`, of which the parser has made a command.
 fn expression(items: &List) -> String {
     let text = list(items);
-    let inner = text.strip_prefix("((").and_then(|text| text.strip_suffix("))"));
+    let inner = text.strip_circumfix("((", "))");
     inner.expect("it is an arithmetic command").trim().to_owned()
 }
 

@@ -8,7 +8,7 @@ pub(crate) const NUMBER_MAX: u8 = 64;
 /// For a word that names none of podlab's signals: the message, if Linux has such a signal.
 pub(crate) fn note(word: &str) -> Option<String> {
     let upper = word.to_ascii_uppercase();
-    let name = upper.strip_prefix("SIG").unwrap_or(&upper);
+    let name = upper.trim_prefix("SIG");
     let exists = match word.parse::<u8>() {
         Ok(number) => (1..=NUMBER_MAX).contains(&number),
         Err(_) => {

@@ -94,7 +94,7 @@ fn chosen_time(
 fn chosen_format(line: &CommandLine) -> Result<&str, String> {
     match &line.operands[..] {
         [] => {}
-        [format] => return Ok(format.strip_prefix('+').unwrap_or(format)),
+        [format] => return Ok(format.trim_prefix('+')),
         [_, extra, ..] => return Err(format!("extra operand '{extra}'")),
     }
 

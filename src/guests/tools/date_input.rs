@@ -46,7 +46,7 @@ enum Shift {
 
 impl Shift {
     fn of_unit(word: &str) -> Option<Self> {
-        Some(match word.strip_suffix('s').unwrap_or(word) {
+        Some(match word.trim_suffix('s') {
             "sec" | "second" => Self::Seconds(1),
             "min" | "minute" => Self::Seconds(60),
             "hour" => Self::Seconds(3_600),

@@ -59,12 +59,12 @@ type EvalResult = Result<String, ExprError>;
 
 /// The empty string and zero are false.
 fn is_false(value: &str) -> bool {
-    let digits = value.strip_prefix('-').unwrap_or(value);
+    let digits = value.trim_prefix('-');
     value.is_empty() || (!digits.is_empty() && digits.bytes().all(|byte| byte == b'0'))
 }
 
 fn parse_integer(value: &str) -> Result<i128, ExprError> {
-    let digits = value.strip_prefix('-').unwrap_or(value);
+    let digits = value.trim_prefix('-');
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     let number = if is_number { value.parse().ok() } else { None };
     number.ok_or(ExprError::Value("non-integer argument"))

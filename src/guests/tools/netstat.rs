@@ -12,7 +12,7 @@ fn wanted_port(filter: &str) -> Option<u16> {
     let words: Vec<&str> = filter.split([' ', '(', ')']).filter(|it| !it.is_empty()).collect();
     match words[..] {
         ["sport", "=" | "==" | "eq", port] | ["sport" | "src", port] => {
-            port.strip_prefix(':').unwrap_or(port).parse().ok()
+            port.trim_prefix(':').parse().ok()
         }
         _ => None,
     }

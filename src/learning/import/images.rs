@@ -175,7 +175,7 @@ impl Use {
 /// As people write it: `nginx`.
 pub(crate) fn repository(image: &Reference) -> String {
     let name = image.name();
-    let short = name.strip_prefix("docker.io/").map(|it| it.strip_prefix("library/").unwrap_or(it));
+    let short = name.strip_prefix("docker.io/").map(|it| it.trim_prefix("library/"));
     short.unwrap_or(&name).to_owned()
 }
 

@@ -122,8 +122,7 @@ fn place_of(dump: &Dump, object: &Value) -> Option<(Key, String)> {
     let Some(owner) = Key::of_owner(object) else {
         return (own.kind != "ControllerRevision").then(|| (own, String::new()));
     };
-    let hash_in =
-        |name: &str| name.strip_prefix(&format!("{}-", owner.name)).unwrap_or(name).to_owned();
+    let hash_in = |name: &str| name.trim_prefix(&format!("{}-", owner.name)).to_owned();
 
     match (own.kind.as_str(), owner.kind.as_str()) {
         ("ReplicaSet", "Deployment") | ("ControllerRevision", "StatefulSet" | "DaemonSet") => {

@@ -154,7 +154,7 @@ fn in_one_line(value: &Value, room: usize) -> Option<String> {
 fn suits_a_block(text: &str) -> bool {
     text.trim_end().contains('\n')
         && !text.starts_with(char::is_whitespace)
-        && !text.strip_suffix('\n').unwrap_or(text).ends_with(char::is_whitespace)
+        && !text.trim_suffix('\n').ends_with(char::is_whitespace)
         && !text
             .contains(|letter| is_line_break_or_control(letter) && !matches!(letter, '\n' | '\t'))
 }

@@ -103,7 +103,7 @@ pub fn source_of(scenario: &Scenario, entry: usize) -> Option<EntrySource> {
     let say = say.filter(|say| start <= say.start && say.end <= end).unwrap_or(end..end);
     let before = origin.text.get(start..say.start)?;
     let after = origin.text.get(say.end..end)?;
-    let after = after.strip_prefix(',').unwrap_or(after);
+    let after = after.trim_prefix(',');
     let lines = before.lines().chain(after.lines()).map(str::trim);
     let lines = lines.filter(|line| !matches!(*line, "" | "-") && !line.starts_with('#'));
 

@@ -34,7 +34,7 @@ impl Pace {
     }
 
     pub fn toggle(&mut self) {
-        self.is_paused = !self.is_paused;
+        self.is_paused.toggle();
     }
 
     pub fn pause(&mut self) {

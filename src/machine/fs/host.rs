@@ -104,6 +104,8 @@ pub(crate) fn programs(guests: &Registry) -> Directory {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     #[test]
@@ -111,6 +113,6 @@ mod tests {
         let files = root_with_tools("node-1", &Catalogue::default());
         let Some(Node::File(name)) = files.get(&["etc", "hostname"]) else { panic!("no name") };
         assert_eq!(**name.bytes(), *b"node-1\n");
-        assert!(matches!(files.get(&["var", "lib", "kubelet", "pods"]), Some(Node::Directory(_))));
+        assert_matches!(files.get(&["var", "lib", "kubelet", "pods"]), Some(Node::Directory(_)));
     }
 }

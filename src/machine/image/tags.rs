@@ -92,7 +92,7 @@ pub(super) fn with_tag(spec: &Arc<ImageSpec>, tag: &str) -> Arc<ImageSpec> {
 
     let mut tagged = ImageSpec::clone(spec);
     for value in tagged.env.values_mut() {
-        *value = match value.strip_prefix("${tag:-").and_then(|rest| rest.strip_suffix('}')) {
+        *value = match value.strip_circumfix("${tag:-", '}') {
             // `1.27` means the newest `1.27.x`, which the default names.
             Some(usual) if own.is_empty() || usual.starts_with(&format!("{own}.")) => {
                 usual.to_owned()

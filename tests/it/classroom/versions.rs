@@ -1,5 +1,6 @@
 //! A class requires one version of podlab on its server and on every client.
 
+use std::assert_matches;
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -77,7 +78,7 @@ fn a_saved_seat_uploads_nothing_to_an_older_server_and_keeps_its_work() {
         client.receive();
     }
 
-    assert!(matches!(client.problem(), Some(Problem::Refused(_))));
+    assert_matches!(client.problem(), Some(Problem::Refused(_)));
     assert_eq!(calls.borrow().len(), 1);
     let work = |text: &str| serde_json::from_str::<Value>(text).unwrap()["attempt"]["local"].take();
     assert_eq!(work(&client.saved_text())["inputs"], work(saved)["inputs"]);

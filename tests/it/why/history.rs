@@ -1,6 +1,8 @@
 //! Tests of the `why` explanations: rollout status, deletion order, preemption and absent
 //! components.
 
+use std::assert_matches;
+
 use podlab_cluster::{Cluster, ComponentName, Fault, Input};
 use podlab_engine::SimDuration;
 use podlab_explain::pod_termination::pod_terminations;
@@ -190,7 +192,7 @@ spec:
         Some(RolloutStatus::WaitsForPod(blocked)) => assert_eq!(blocked.pod, "db-0"),
         other => panic!("{other:?}"),
     }
-    assert!(matches!(status(Kind::CronJob, "nightly"), Some(RolloutStatus::SleepsUntil(_))));
+    assert_matches!(status(Kind::CronJob, "nightly"), Some(RolloutStatus::SleepsUntil(_)));
     kubectl_ok(&mut cluster, "get pods");
 }
 

@@ -254,7 +254,7 @@ fn validate_rule(rule: &Value, field: &str, errors: &mut Errors) {
             let detail = "non-resource URL rules must begin with a '/' character";
             errors.invalid(&field, url.as_str(), detail);
         }
-        if url.strip_suffix('*').unwrap_or(url).contains('*') {
+        if url.trim_suffix('*').contains('*') {
             let detail = "non-resource URL wildcards '*' must be the final character of the rule";
             errors.invalid(&field, url.as_str(), detail);
         }

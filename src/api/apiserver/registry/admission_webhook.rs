@@ -185,7 +185,7 @@ fn validate_service(service: &ServiceReference, field: Path<'_>, errors: &mut Er
     }
 
     let segments = path.get(1..).unwrap_or(path);
-    for (index, segment) in segments.strip_suffix('/').unwrap_or(segments).split('/').enumerate() {
+    for (index, segment) in segments.trim_suffix('/').split('/').enumerate() {
         if segment.is_empty() {
             errors.invalid(field, path, format!("segment[{index}] may not be empty"));
             continue;

@@ -154,7 +154,7 @@ fn validate_address(
 
 /// Source: `IsFullyQualifiedDomainName`.
 fn validate_domain(domain: &str, field: Path<'_>, errors: &mut Errors) {
-    let name = domain.strip_suffix('.').unwrap_or(domain);
+    let name = domain.trim_suffix('.');
     let messages = names::dns1123_subdomain(name);
 
     if domain.is_empty() {

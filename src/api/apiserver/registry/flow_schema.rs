@@ -204,9 +204,7 @@ fn validate_path_rule(rule: &NonResourcePolicyRule, field: Path<'_>, errors: &mu
             _ if !path.starts_with('/') => "must start with slash",
             _ if path.contains(' ') => "must not contain white-space",
             _ if path.contains("//") => "must not contain double slash",
-            _ if path.strip_suffix("/*").unwrap_or(path).contains('*') => {
-                "wildcard can only do suffix matching"
-            }
+            _ if path.trim_suffix("/*").contains('*') => "wildcard can only do suffix matching",
             _ => continue,
         };
         errors.invalid(field.index(index), path.as_str(), detail);

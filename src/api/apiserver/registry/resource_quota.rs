@@ -204,5 +204,5 @@ fn counts_objects(resource: &str) -> bool {
 fn is_standard(resource: &str) -> bool {
     MEASURED_RESOURCES.contains(&resource)
         || COUNTED_RESOURCES.contains(&resource)
-        || resource.strip_prefix("requests.").unwrap_or(resource).starts_with("hugepages-")
+        || resource.trim_prefix("requests.").starts_with("hugepages-")
 }

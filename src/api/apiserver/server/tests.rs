@@ -1,5 +1,7 @@
 //! Tests of several servers on one store, and of a server whose etcd has lost its quorum.
 
+use std::assert_matches;
+
 use podlab_engine::{CauseId, Seed, SimTime, Trace};
 use podlab_etcd::{self, Event, Member, MemberId, RequestId, Settings, Store, Txn};
 use podlab_model::{Kind, Meta};
@@ -174,8 +176,8 @@ fn without_a_quorum_only_the_cache_answers() {
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.resource_version = Some(0);
     let responses = send(&mut server, &member, list);
-    assert!(matches!(&responses[..], [Effect::Respond { outcome: Ok(response), .. }]
-        if matches!(&response.payload, Payload::List(list) if list.items.len() == 1)));
+    assert_matches!(&responses[..], [Effect::Respond { outcome: Ok(response), .. }]
+        if matches!(&response.payload, Payload::List(list) if list.items.len() == 1));
     for effect in send(&mut server, &member, label("a")) {
         let Effect::Propose { request, txn } = effect else { panic!("not a proposal") };
         member.propose(now, request, txn, &mut out);

@@ -1,5 +1,7 @@
 //! Tests of CustomResourceDefinitions and custom resources.
 
+use std::assert_matches;
+
 use podlab_engine::SimTime;
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::{Kind, Object, Resource, apiextensions};
@@ -73,7 +75,7 @@ fn an_object_is_defaulted_pruned_and_shown_as_its_definition_says() {
     let names: Vec<_> = columns(kind).iter().map(|column| column.name).collect();
     assert_eq!(names, ["Name", "Spec", "Replicas", "Age"]);
     assert_eq!(cells(&stored, SimTime::ZERO)[..3], ["a", "* * * * *", "1"].map(String::from));
-    assert!(matches!(cluster.get(kind, "default", "a"), Some(Object::Custom(_))));
+    assert_matches!(cluster.get(kind, "default", "a"), Some(Object::Custom(_)));
 }
 
 #[test]

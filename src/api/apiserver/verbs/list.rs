@@ -234,7 +234,7 @@ impl Paginator<'_> {
 }
 
 fn token_after(revision: Revision, kind: Kind, last: &str) -> Arc<str> {
-    let start = last.strip_prefix(storage_key::prefix(kind)).unwrap_or(last);
+    let start = last.trim_prefix(storage_key::prefix(kind));
     encode_token(i64::try_from(revision.0).unwrap_or(i64::MAX), start)
 }
 

@@ -85,7 +85,7 @@ fn relaxed_jsonpath(path: &str) -> Result<String, ColumnsError> {
         return Ok(String::new());
     }
 
-    let inside = path.strip_prefix('{').and_then(|path| path.strip_suffix('}')).unwrap_or(path);
+    let inside = path.strip_circumfix('{', '}').unwrap_or(path);
     let dotless = inside.strip_prefix('.').filter(|rest| !rest.is_empty()).unwrap_or(inside);
     if dotless.is_empty() || dotless.contains(['{', '}']) {
         Err(ColumnsError::Path)

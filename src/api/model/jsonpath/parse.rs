@@ -176,8 +176,7 @@ impl<'t> ActionParser<'t> {
             let union =
                 parts.iter().map(|part| parse_action(&format!("[{}]", part.trim_matches(' '))));
             self.steps.push(Step::Union(union.collect::<Result<_, _>>()?));
-        } else if let Some(name) = text.strip_prefix('\'').and_then(|name| name.strip_suffix('\''))
-        {
+        } else if let Some(name) = text.strip_circumfix('\'', '\'') {
             // As in client-go, `['a.b']` is read like `.a.b`, so a dot needs a backslash even here.
             self.steps.extend(parse_action(&format!(".{name}"))?);
         } else {
@@ -211,7 +210,7 @@ impl<'t> ActionParser<'t> {
 
 /// An integer if possible, because comparisons tell integers from floats.
 fn parse_number(text: &str) -> Option<Value> {
-    let plain = text.strip_prefix('+').unwrap_or(text);
+    let plain = text.trim_prefix('+');
     match plain.parse::<i64>() {
         Ok(integer) => Some(integer.into()),
         Err(_) => Number::from_f64(plain.parse().ok()?).map(Value::Number),
@@ -256,7 +255,7 @@ fn slice(text: &str) -> Result<Slice, ErrorMessage> {
 
 /// A leading minus is allowed.
 fn has_only_digits(part: &str) -> bool {
-    part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit())
+    part.trim_prefix('-').bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// One part of a slice; `None` if it is omitted.

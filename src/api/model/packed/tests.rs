@@ -1,5 +1,7 @@
 //! Tests of packing.
 
+use std::assert_matches;
+
 use serde_json::json;
 
 use super::*;
@@ -31,7 +33,7 @@ fn a_similar_object_takes_a_few_bytes_and_can_be_searched() {
     let mut packer = Packer::default();
     packer.pack(&mut event("web-1", "Container started", 1));
     let packed = packer.pack(&mut event("web-2", "Container started", 1)).unwrap();
-    assert!(matches!(&packed.0, Form::Templated { differences, .. } if differences.len() == 14));
+    assert_matches!(&packed.0, Form::Templated { differences, .. } if differences.len() == 14);
     assert!(packed.may_involve("web-2") && !packed.may_involve("web-1"));
 }
 

@@ -87,13 +87,13 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     }
 
     let negative = text.starts_with('-');
-    let rest = text.strip_prefix(['-', '+']).unwrap_or(text).trim_start_matches('0');
+    let rest = text.trim_prefix(['-', '+']).trim_start_matches('0');
     let (whole, rest) = split_digits(rest);
     let whole = if whole.is_empty() { "0" } else { whole };
     let (fraction, suffix) = rest.strip_prefix('.').map_or(("", rest), split_digits);
 
     let letters = suffix.trim_start_matches(|letter| "eEinumkKMGTP".contains(letter));
-    let exponent = letters.strip_prefix(['-', '+']).unwrap_or(letters);
+    let exponent = letters.trim_prefix(['-', '+']);
     if exponent.bytes().all(|byte| byte.is_ascii_digit()) {
         Ok(Parts { negative, whole, fraction, suffix })
     } else {

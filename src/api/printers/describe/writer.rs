@@ -115,7 +115,7 @@ impl DescribeWriter {
             .flatten()
             .filter(|(key, _)| *key != well_known::LAST_APPLIED_ANNOTATION)
         {
-            let value = value.strip_suffix('\n').unwrap_or(value);
+            let value = value.trim_suffix('\n');
             // A long value, or one of several lines, goes below its key.
             if value.len() + key.len() + 2 > ANNOTATION_LENGTH_MAX || value.contains('\n') {
                 lines.push(format!("{key}:"));

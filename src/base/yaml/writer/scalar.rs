@@ -137,7 +137,7 @@ fn resolves_to_string(text: &str) -> bool {
     let is_word = matches!(text, "" | "~" | "null" | "Null" | "NULL" | "<<")
         || resolve::is_true(text)
         || resolve::is_false(text);
-    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let unsigned = text.trim_prefix(['+', '-']);
     let is_float_word =
         matches!(unsigned, ".inf" | ".Inf" | ".INF") || matches!(text, ".nan" | ".NaN" | ".NAN");
     !(is_word || is_float_word || resolve::is_number(text) || is_timestamp(text) || is_base60(text))
@@ -168,7 +168,7 @@ fn date_of(parts: &Captures<'_>) -> Option<Date> {
 /// YAML 1.1 sexagesimal numbers such as `12:30:45`:
 /// `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
 fn is_base60(text: &str) -> bool {
-    let body = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let body = text.trim_prefix(['+', '-']);
     let Some((first, rest)) = body.split_once(':') else { return false };
     let (sixties, fraction) = rest.split_once('.').unwrap_or((rest, ""));
 

@@ -79,7 +79,7 @@ pub(super) fn arguments(component: ComponentName, pod: &StaticPod) -> Result<Vec
     let mut words = pod.words().map(String::as_str).skip_while(|word| *word == RUNNER);
     let program = words.next().unwrap_or(if component == ComponentName::Etcd { name } else { "" });
 
-    if program.strip_prefix("/usr/local/bin/").unwrap_or(program) == name {
+    if program.trim_prefix("/usr/local/bin/") == name {
         return Ok(words.collect());
     }
 

@@ -52,7 +52,7 @@ impl Controllers {
     fn parse(items: &[&str]) -> Result<Self, String> {
         let mut choices = Vec::new();
         for item in items.iter().filter(|item| **item != "*") {
-            let name = item.strip_prefix('-').unwrap_or(item);
+            let name = item.trim_prefix('-');
             let known = canonical(name)
                 .ok_or_else(|| format!("{name:?} is not in the list of known controllers"))?;
             choices.push((known, name == *item));

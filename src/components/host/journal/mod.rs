@@ -244,7 +244,7 @@ fn job(unit: Unit, kind: &str, progress: &str) -> (String, String) {
 pub(super) fn matches_pattern(pattern: &str, name: &str) -> bool {
     let Some((first, others)) = pattern.split_once('*') else { return pattern == name };
     let (middle, last) = others.rsplit_once('*').unwrap_or(("", others));
-    let mut rest = name.strip_prefix(first).and_then(|rest| rest.strip_suffix(last));
+    let mut rest = name.strip_circumfix(first, last);
     for part in middle.split('*') {
         rest = rest.and_then(|rest| Some(&rest[rest.find(part)? + part.len()..]));
     }

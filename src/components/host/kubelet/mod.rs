@@ -248,8 +248,7 @@ impl<'a> Launch<'a> {
             ("imageServiceEndpoint", images, "image"),
         ] {
             let (protocol, socket) = endpoint.split_once("://").unwrap_or(("unix", endpoint));
-            let is_containerd = protocol == "unix"
-                && socket.strip_prefix("/var").unwrap_or(socket) == RUNTIME_SOCKET;
+            let is_containerd = protocol == "unix" && socket.trim_prefix("/var") == RUNTIME_SOCKET;
             if is_containerd && self.node.machine.host_system().has_runtime() {
                 continue;
             }

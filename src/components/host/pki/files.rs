@@ -316,7 +316,7 @@ impl NodeMut<'_> {
 
 /// A certificate and its key as one file.
 fn joined(pair: &KeyPair) -> String {
-    String::from_utf8_lossy(&[&pair.certificate[..], &pair.key[..]].concat()).into_owned()
+    String::from_utf8_lossy_owned([&pair.certificate[..], &pair.key[..]].concat())
 }
 
 /// The names and addresses in the certificate of an API server. The cluster is set up with the

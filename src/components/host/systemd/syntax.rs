@@ -67,7 +67,7 @@ pub(super) fn assignments(text: &str) -> Vec<(String, String)> {
         let value = match value.chars().next().filter(|first| ['"', '\''].contains(first)) {
             Some(quote) => {
                 let inner = &value[1..];
-                inner.strip_suffix(quote).unwrap_or(inner).replace("\\\"", "\"")
+                inner.trim_suffix(quote).replace("\\\"", "\"")
             }
             None => value.to_owned(),
         };

@@ -149,7 +149,7 @@ impl UnitFile {
     fn apply(&mut self, source: &Source) {
         let mut section = None;
         for (number, line) in logical_lines(&source.text) {
-            let header = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+            let header = line.strip_circumfix('[', ']');
             let complaint = match (header, section.as_deref(), line.split_once('=')) {
                 (Some(name), ..) => {
                     section = Some(name.to_owned());

@@ -123,7 +123,7 @@ fn split_kind_and_path<'w>(
     word: &'w str,
 ) -> Result<(Kind, Vec<&'w str>), Failure> {
     // The word is read as a JSONPath, of which only the names of fields are allowed.
-    let word = word.strip_suffix('.').unwrap_or(word);
+    let word = word.trim_suffix('.');
     if word.starts_with('.') || word.contains("..") || word.contains(['[', '*']) {
         return Err(Failure::client("invalid jsonpath syntax, first node must be field node"));
     }

@@ -31,7 +31,7 @@ fn is_host(text: &str) -> bool {
         is_made_of(label, |it| it.is_ascii_alphanumeric() || it == '-')
             && label.trim_matches('-') == label
     };
-    let is_valid = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+    let is_valid = match host.strip_circumfix('[', ']') {
         Some(address) => is_made_of(address, |it| it.is_ascii_hexdigit() || it == ':'),
         None => host.split('.').all(is_label),
     };

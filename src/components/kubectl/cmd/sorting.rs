@@ -152,7 +152,7 @@ pub(super) fn path_error(error: JsonPathError) -> Failure {
 
 /// Normalizes `.a`, `a` and `{.a}` to `{.a}`.
 pub(crate) fn relaxed_json_path(path: &str) -> String {
-    let inner = path.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(path);
+    let inner = path.strip_circumfix('{', '}').unwrap_or(path);
     format!("{{.{}}}", inner.strip_prefix('.').filter(|rest| !rest.is_empty()).unwrap_or(inner))
 }
 

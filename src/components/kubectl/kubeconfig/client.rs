@@ -437,7 +437,7 @@ fn pod_namespace(host: &mut dyn Host) -> Arc<str> {
 
 /// `None` is no limit. Source: `ParseTimeout` in `clientcmd/helpers.go`.
 fn parse_timeout(text: &str) -> Result<Option<SimDuration>, ConfigError> {
-    let text = text.strip_prefix('+').unwrap_or(text);
+    let text = text.trim_prefix('+');
     let is_seconds = text.bytes().all(|byte| byte.is_ascii_digit());
     let duration = if is_seconds { format!("0{text}s") } else { text.to_owned() };
     let timeout = crate::flags::parse_duration(&duration).ok_or_else(|| {

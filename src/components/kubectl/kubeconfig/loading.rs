@@ -282,5 +282,5 @@ fn relative_to(base: &str, path: &str) -> String {
         return ".".to_owned();
     }
     let prefix = format!("{}/", base.trim_end_matches('/'));
-    absolute.strip_prefix(&prefix).unwrap_or(&absolute).to_owned()
+    absolute.trim_prefix(&prefix).to_owned()
 }

@@ -88,7 +88,7 @@ impl FieldSpec {
         };
 
         // `[]` marks a list, which is never created, but takes the place of a null.
-        let name = step.strip_suffix("[]").unwrap_or(step);
+        let name = step.trim_suffix("[]");
         if name.is_empty() {
             return Err("cannot set or create an empty field name".to_owned());
         }
@@ -117,7 +117,7 @@ const STEPS_MAX: usize = 32;
 /// The steps of a path. A backslash takes the meaning from the delimiter after it.
 pub(super) fn split(path: &str, delimiter: char) -> Result<Vec<String>, String> {
     let mut steps: Vec<String> = Vec::new();
-    for part in path.strip_prefix(delimiter).unwrap_or(path).split(delimiter) {
+    for part in path.trim_prefix(delimiter).split(delimiter) {
         match steps.last_mut() {
             Some(last) if last.ends_with('\\') => {
                 last.pop();

@@ -36,7 +36,7 @@ pub(super) fn steps(path: &str) -> Result<Vec<Step>, String> {
     }
 
     let step = |word: &String| {
-        let inner = word.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+        let inner = word.strip_circumfix('[', ']');
         match (inner, inner.and_then(|inner| inner.split_once('='))) {
             (_, Some((key, value))) => {
                 Ok(Step::Where { key: key.to_owned(), value: value.to_owned() })

@@ -185,7 +185,7 @@ impl Expansion {
             let Some((name, tail)) = reference else {
                 // `$$` stands for one dollar sign.
                 result.push('$');
-                rest = after.strip_prefix('$').unwrap_or(after);
+                rest = after.trim_prefix('$');
                 continue;
             };
             let Some(value) = self.values.get(name).filter(|value| is_scalar(value)) else {

@@ -79,7 +79,7 @@ pub(super) fn items(source: &str, mut value: Value) -> Result<Vec<Value>, Failur
 
 fn item_kind(list: &Value) -> &str {
     let kind = text_at(list, "/kind");
-    kind.strip_suffix("List").unwrap_or(kind)
+    kind.trim_suffix("List")
 }
 
 pub(super) fn check_decodes(source: &str, value: &Value) -> Result<(), Failure> {

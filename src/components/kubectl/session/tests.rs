@@ -1,5 +1,7 @@
 //! Tests of the replay.
 
+use std::assert_matches;
+
 use super::*;
 
 #[test]
@@ -19,8 +21,8 @@ fn a_verb_that_drops_a_suspension_has_no_further_effect() {
     let defaults = Defaults::admin();
     let mut journal = Journal::default();
     let mut session = Session::new(&mut journal, &workspace, &defaults);
-    assert!(matches!(careless(&mut session), Err(Failure::Suspended)));
-    assert!(matches!(session.into_steps()[..], [Step::Request { .. }]));
+    assert_matches!(careless(&mut session), Err(Failure::Suspended));
+    assert_matches!(session.into_steps()[..], [Step::Request { .. }]);
     assert_eq!(journal.entries.len(), 1);
     assert_eq!(journal.printed, 0);
 }

@@ -247,7 +247,7 @@ fn apply_path_modifier(change: &PathModifier, prefix: &str, path: &str) -> Strin
         return full.clone();
     }
     let Some(new) = &change.replace_prefix_match else { return path.to_owned() };
-    let rest = path.strip_prefix(prefix.trim_end_matches('/')).unwrap_or(path);
+    let rest = path.trim_prefix(prefix.trim_end_matches('/'));
     let new_path = format!(
         "{}{}{rest}",
         new.trim_end_matches('/'),

@@ -293,7 +293,7 @@ impl Shell {
             return format!("{text}\n");
         }
 
-        match text.strip_prefix(self.prompt.trim_end()).unwrap_or(text).trim_start() {
+        match text.trim_prefix(self.prompt.trim_end()).trim_start() {
             "" => String::new(),
             rest => format!("{rest}\n"),
         }

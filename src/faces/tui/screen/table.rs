@@ -191,8 +191,8 @@ impl Screen for Table {
             Action::Right => {
                 self.shift = (self.shift + 1).min(columns(self.kind).len().saturating_sub(2))
             }
-            Action::Wide => self.is_wide = !self.is_wide,
-            Action::SortReverse => self.is_reversed = !self.is_reversed,
+            Action::Wide => self.is_wide.toggle(),
+            Action::SortReverse => self.is_reversed.toggle(),
             Action::Sort => {
                 // After the last column comes the usual order again.
                 let next = self.sort.map_or(0, |column| column + 1);

@@ -196,8 +196,8 @@ impl Screen for TextScreen {
         match action {
             Action::Left => self.shift = self.shift.saturating_sub(8),
             Action::Right => self.shift += 8,
-            Action::Wrap => self.wraps = !self.wraps,
-            Action::Follow => self.follows = !self.follows,
+            Action::Wrap => self.wraps.toggle(),
+            Action::Follow => self.follows.toggle(),
             Action::FindNext => self.find(&rows, here + 1),
             Action::Filter => return vec![UiCommand::Open(Box::new(Filter::new(&self.search)))],
             Action::Why => return object_actions::commands(action, self.key(), context),

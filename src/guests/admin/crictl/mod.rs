@@ -221,10 +221,10 @@ fn connect(global: &Flags<'_>, context: &Context<'_, '_>) -> Result<(), Error> {
     ] {
         let inherited = context.env.get(variable).filter(|value| !value.is_empty());
         let endpoint = global.text(flag).or(inherited.map(String::as_str)).unwrap_or(SOCKET);
-        let socket = endpoint.strip_prefix("unix://").unwrap_or(endpoint);
+        let socket = endpoint.trim_prefix("unix://");
 
         // `/var/run` is a link to `/run`. Only a `hostPID` Pod or a login has the socket.
-        let is_runtime = socket.strip_prefix("/var").unwrap_or(socket) == SOCKET;
+        let is_runtime = socket.trim_prefix("/var") == SOCKET;
         let is_up = context.kernel.shared.system.has_runtime();
         if is_runtime && !is_up && containerd::listens(&context.kernel.shared.host) {
             return Err(Error::NoCri(socket.to_owned()));

@@ -65,7 +65,7 @@ impl<'a> Options<'a> {
             if option == "-" {
                 break;
             }
-            options.take(option.strip_prefix('-').unwrap_or(option), syntax)?;
+            options.take(option.trim_prefix('-'), syntax)?;
         }
 
         if options.operands.len() > syntax.operands_max {

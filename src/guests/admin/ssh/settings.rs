@@ -78,7 +78,7 @@ impl Setting {
             });
         };
 
-        let unquoted = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
+        let unquoted = value.strip_circumfix('"', '"');
         if kind != Kind::Words && unquoted.is_none() && value.contains([' ', '\t']) {
             return Err(mistake(&format!("keyword {name} extra arguments at end of line")));
         }

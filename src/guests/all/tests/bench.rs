@@ -1,5 +1,6 @@
 //! A machine with all guests, for tests.
 
+use std::assert_matches;
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimDuration, SimTime};
@@ -71,7 +72,7 @@ impl Bench {
 
     pub(crate) fn signal_if_running(&mut self, id: ContainerId, signal: Signal) {
         let result = self.machine.signal(self.now, id, signal, CauseId::NONE);
-        assert!(matches!(result, Ok(()) | Err(RuntimeError::WrongState(_))));
+        assert_matches!(result, Ok(()) | Err(RuntimeError::WrongState(_)));
     }
 
     /// The log with its times, and the end: one line each.

@@ -22,8 +22,7 @@ fn a_real_postgresql_answers_the_same() {
     let recording = include_str!("postgres_recording.txt");
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
         let output = bench.run(id, &["psql", "-U", "postgres", "-c", line]);
-        transcript +=
-            &format!("> {line}\n{}", output.strip_suffix("[exit 1]\n").unwrap_or(&output));
+        transcript += &format!("> {line}\n{}", output.trim_suffix("[exit 1]\n"));
     }
     assert_eq!(transcript, recording);
 }

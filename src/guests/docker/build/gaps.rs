@@ -108,7 +108,7 @@ impl Build {
     /// the context, or its name is misspelt.
     pub(super) fn is_left_out(&self, image: &Image, file: &str) -> bool {
         let (folder, name) = file.rsplit_once('/').unwrap_or_default();
-        let own = file.strip_prefix(&image.config.working_dir).unwrap_or(file);
+        let own = file.trim_prefix(&image.config.working_dir);
         let was_not_copied =
             self.plan.order.len() == 1 && !copy::select(&self.context.files, own).is_empty();
 

@@ -90,7 +90,7 @@ fn memory(tool: Tool, text: &str) -> Result<Option<u64>, Failure> {
         _ => None,
     };
 
-    match shift.and_then(|shift| scaled(number.strip_suffix(' ').unwrap_or(number), shift)) {
+    match shift.and_then(|shift| scaled(number.trim_suffix(' '), shift)) {
         Some(0) => Ok(None),
         None => Err(invalid(tool, &format!("invalid size: '{text}'"))),
         Some(bytes) if bytes < MEMORY_MIN && tool == Tool::Docker => {
@@ -110,7 +110,7 @@ fn scaled(number: &str, shift: u32) -> Option<u64> {
 
 /// `[[IP:]OUTER:]INNER[/tcp]`
 fn port(tool: Tool, text: &str) -> Result<Port, Failure> {
-    let plain = text.strip_suffix("/tcp").unwrap_or(text);
+    let plain = text.trim_suffix("/tcp");
     if plain.contains(['-', '/', '[']) {
         return Err(Failure::not_modelled("publishing a range, UDP or an IPv6 address"));
     }

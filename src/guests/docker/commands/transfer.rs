@@ -234,6 +234,6 @@ fn destination(typed: &str) -> Result<Reference, Failure> {
     if let Some((transport, _)) = typed.split_once(':').filter(|(it, _)| TRANSPORTS.contains(it)) {
         return Err(Failure::not_modelled(&format!("the transport {transport}")));
     }
-    let name = typed.strip_prefix("docker://").unwrap_or(typed);
+    let name = typed.trim_prefix("docker://");
     names::local(Tool::Docker, name).map_err(|error| Tool::Podman.error(&error))
 }

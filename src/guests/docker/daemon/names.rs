@@ -31,7 +31,7 @@ pub(crate) fn local(tool: Tool, text: &str) -> Result<Reference, String> {
 pub(crate) fn repository(tool: Tool, reference: &Reference) -> String {
     let name = reference.name();
     match (tool, name.strip_prefix("docker.io/")) {
-        (Tool::Docker, Some(path)) => path.strip_prefix("library/").unwrap_or(path).to_owned(),
+        (Tool::Docker, Some(path)) => path.trim_prefix("library/").to_owned(),
         _ => name,
     }
 }

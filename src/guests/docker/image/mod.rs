@@ -80,7 +80,7 @@ pub(crate) fn digest_of(bytes: &[u8]) -> String {
 
 /// A digest without `sha256:`.
 pub(crate) fn digits(digest: &str) -> &str {
-    digest.strip_prefix("sha256:").unwrap_or(digest)
+    digest.trim_prefix("sha256:")
 }
 
 impl Variables {

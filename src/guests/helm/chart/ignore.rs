@@ -24,7 +24,7 @@ enum Pattern {
 
 impl Pattern {
     fn parse(text: &str) -> Result<Self> {
-        let ending = text.strip_prefix('*').unwrap_or(text);
+        let ending = text.trim_prefix('*');
         if text.contains("**") {
             bail!("double-star (**) syntax is not supported");
         } else if ending.contains(['*', '?', '[', '\\', '/']) {
@@ -52,10 +52,10 @@ impl Rules {
         for line in
             text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
         {
-            let pattern = line.strip_prefix('!').unwrap_or(line);
-            let pattern = pattern.strip_suffix('/').unwrap_or(pattern);
+            let pattern = line.trim_prefix('!');
+            let pattern = pattern.trim_suffix('/');
             rules.push(Rule {
-                pattern: Pattern::parse(pattern.strip_prefix('/').unwrap_or(pattern))?,
+                pattern: Pattern::parse(pattern.trim_prefix('/'))?,
                 is_negated: line.starts_with('!'),
                 is_for_folders: line.ends_with('/'),
                 is_for_whole_path: pattern.contains('/'),

@@ -25,10 +25,7 @@ pub(crate) struct File {
 
 impl File {
     pub(crate) fn new(name: impl Into<String>, data: &[u8]) -> Self {
-        Self {
-            name: name.into(),
-            data: data.strip_prefix("\u{feff}".as_bytes()).unwrap_or(data).into(),
-        }
+        Self { name: name.into(), data: data.trim_prefix("\u{feff}".as_bytes()).into() }
     }
 
     pub(crate) fn text(&self) -> String {

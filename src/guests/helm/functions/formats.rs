@@ -49,7 +49,7 @@ pub(super) fn to_yaml(value: &Value) -> Value {
         text @ Json::String(_) => lone_string(text),
         other => encoding::write_yaml(other),
     };
-    text.strip_suffix('\n').unwrap_or(&text).into()
+    text.trim_suffix('\n').into()
 }
 
 /// A string that is a whole document. Its further lines are indented like those of an item of a

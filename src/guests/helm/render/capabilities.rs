@@ -54,11 +54,7 @@ impl Capabilities {
         }
         api_versions.extend(more_versions.iter().map(|version| (*version).to_owned()));
 
-        let number = if kube_version.is_empty() {
-            "1.36.0"
-        } else {
-            kube_version.strip_prefix('v').unwrap_or(kube_version)
-        };
+        let number = if kube_version.is_empty() { "1.36.0" } else { kube_version.trim_prefix('v') };
         let capabilities = Self { kube_version: format!("v{number}"), api_versions };
         match capabilities.numbers().as_slice() {
             [""] => bail!(

@@ -61,7 +61,7 @@ pub(crate) fn with_source(path: &str, text: &str) -> String {
 pub(crate) fn split(text: &str) -> Vec<&str> {
     let text = text.trim_start();
     let mut documents: Vec<&str> =
-        text.strip_prefix("---").unwrap_or(text).split("\n---").map(str::trim_start).collect();
+        text.trim_prefix("---").split("\n---").map(str::trim_start).collect();
 
     let last = documents.len() - 1;
     for document in &mut documents[..last] {

@@ -185,7 +185,7 @@ impl Reader<'_> {
             };
             items.push(self.scalar(text)?);
             if stop == '}' {
-                self.rest = self.rest.strip_prefix(',').unwrap_or(self.rest);
+                self.rest = self.rest.trim_prefix(',');
                 return Ok(items.into());
             }
         }
@@ -200,7 +200,7 @@ impl Reader<'_> {
             rest = rest[stream.byte_offset()..].trim_start();
         }
 
-        self.rest = rest.strip_prefix(',').unwrap_or(rest);
+        self.rest = rest.trim_prefix(',');
         Ok(encoding::with_floats(value))
     }
 

@@ -36,7 +36,7 @@ impl Bench {
             _ => self.run_tool::<crate::yq::Yq>(&args),
         };
 
-        let text = String::from_utf8_lossy(&std::mem::take(&mut self.transcript)).into_owned();
+        let text = String::from_utf8_lossy_owned(std::mem::take(&mut self.transcript));
         match exit {
             Some(Exit(0)) => text,
             Some(Exit(code)) => format!("{text}[exit {code}]\n"),

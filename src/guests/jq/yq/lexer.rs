@@ -230,7 +230,7 @@ fn path(after: &str) -> Found {
         }
         _ => {
             let written = &after[..span(after, |it| !" ;}{:[],|.()=\n!".contains(it))];
-            (written.strip_suffix('?').unwrap_or(written), written.len(), written.ends_with('?'))
+            (written.trim_suffix('?'), written.len(), written.ends_with('?'))
         }
     };
 
@@ -332,7 +332,7 @@ fn spelling(rest: &str, name: &str) -> Option<usize> {
         return rest.starts_with(name).then_some(name.len());
     };
     let after = rest.strip_prefix(first)?;
-    let after = after.strip_prefix('_').unwrap_or(after);
+    let after = after.trim_prefix('_');
 
     let is_same = after.get(..1)?.eq_ignore_ascii_case(&second[..1]);
     let length = spelling(&after[1..], &second[1..]).filter(|_| is_same)?;

@@ -199,7 +199,7 @@ impl Yq {
 
         let text = encoder.encode(&mut self.tree, result)?;
         if self.options.switches.ends_with_nul {
-            self.printed.extend([text.strip_suffix('\n').unwrap_or(&text), "\0"]);
+            self.printed.extend([text.trim_suffix('\n'), "\0"]);
         } else {
             self.printed += &text;
         }

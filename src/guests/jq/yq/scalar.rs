@@ -96,7 +96,7 @@ fn is_timestamp(text: &str) -> bool {
 /// yq takes leading zeros for decimal digits.
 fn parse_integer(text: &str) -> Option<i128> {
     let digits = text.replace('_', "");
-    let unsigned = digits.strip_prefix(['-', '+']).unwrap_or(&digits);
+    let unsigned = digits.trim_prefix(['-', '+']);
     let (radix, unsigned) = match unsigned.get(..2) {
         Some("0x" | "0X") => (16, &unsigned[2..]),
         Some("0o" | "0O") => (8, &unsigned[2..]),
@@ -110,7 +110,7 @@ fn parse_integer(text: &str) -> Option<i128> {
 }
 
 fn parse_float(text: &str) -> Option<f64> {
-    match text.strip_prefix('+').unwrap_or(text) {
+    match text.trim_prefix('+') {
         ".inf" | ".Inf" | ".INF" => Some(f64::INFINITY),
         "-.inf" | "-.Inf" | "-.INF" => Some(f64::NEG_INFINITY),
         ".nan" | ".NaN" | ".NAN" => Some(f64::NAN),

@@ -87,7 +87,7 @@ impl Content {
     fn letters(&self, index: usize, has_colours: bool) -> Vec<(char, Style)> {
         let line = &self.bytes[self.start(index)..self.start(index + 1)];
         let line = line.strip_suffix(b"\r\n").or_else(|| line.strip_suffix(b"\n")).unwrap_or(line);
-        let letters = glyph::decode(line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line));
+        let letters = glyph::decode(line.trim_prefix("\u{feff}".as_bytes()));
         match has_colours {
             true => styled::interpret(&letters, &mut { Style::PLAIN }),
             false => letters.into_iter().map(|letter| (letter, Style::PLAIN)).collect(),

@@ -266,7 +266,7 @@ impl Vim {
                 && column > 0
                 && ending.last() != Some(&'\t')
             {
-                let bare = ending.strip_suffix(&[' ']).unwrap_or(&ending);
+                let bare = ending.trim_suffix(&[' ']);
                 let ends_sentence =
                     self.options.join_spaces && matches!(bare.last(), Some('.' | '?' | '!'));
                 let has_blank = ending.last().is_some_and(|letter| is_blank(*letter));

@@ -83,7 +83,7 @@ impl Shell {
         let arguments = self.parse_arguments(&words, &COMPOPT)?;
         let mut changes = Vec::new();
         for (_, value) in arguments.options.iter().filter(|(letter, _)| *letter == 'o') {
-            let name = value.strip_prefix('+').unwrap_or(value);
+            let name = value.trim_prefix('+');
             changes.push((self.flag_named("compopt", name)?, !value.starts_with('+')));
         }
 

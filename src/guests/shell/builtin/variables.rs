@@ -78,7 +78,7 @@ impl Shell {
         word: &str,
     ) -> Option<Outcome> {
         // The `+` of `name+=value` does not make the name invalid.
-        let name = name.strip_suffix('+').unwrap_or(name);
+        let name = name.trim_suffix('+');
         let message = format!("{name}: bad variable name");
         let is_bad = name.is_empty() || name_length(name) != name.len();
         is_bad.then(|| {

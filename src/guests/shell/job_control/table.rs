@@ -164,7 +164,7 @@ impl JobTable {
 
     /// The job that `%1`, `%%`, `%+`, `%-`, `%name` or `%?part` means. The `%` may be missing.
     pub(crate) fn find(&self, spec: &str) -> Result<usize, SpecError> {
-        let spec = spec.strip_prefix('%').unwrap_or(spec);
+        let spec = spec.trim_prefix('%');
         let number = match spec {
             "" | "%" | "+" => self.current,
             "-" => self.previous,

@@ -105,7 +105,7 @@ impl Parser<'_> {
         loop {
             // Only bash allows `! !`.
             if (self.is_bash() || !is_negated) && self.take_negation()? {
-                is_negated = !is_negated;
+                is_negated.toggle();
             } else if self.is_bash() && !is_timed && self.take_keyword("time")? {
                 is_timed = true;
             } else {
@@ -415,7 +415,7 @@ impl Parser<'_> {
 
 /// Whether a word after `>&` means a descriptor: `2`, `2-` or `-`.
 fn is_descriptor(text: &str) -> bool {
-    text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok()
+    text == "-" || text.trim_suffix('-').parse::<u32>().is_ok()
 }
 
 /// Whether a list of commands ends before this word.

@@ -303,7 +303,7 @@ impl Parser<'_> {
                 self.at += line.len();
                 self.line += usize::from(line.ends_with('\n'));
                 let line = if document.strips_tabs { line.trim_start_matches('\t') } else { line };
-                is_ended = line.strip_suffix('\n').unwrap_or(line) == document.delimiter;
+                is_ended = line.trim_suffix('\n') == document.delimiter;
                 if is_ended {
                     break;
                 }

@@ -157,7 +157,7 @@ impl Parser<'_> {
     fn operation(&mut self, quotes: Quotes) -> ParseResult<Option<Operation>> {
         let rest = self.rest();
         let colon = if rest.starts_with(':') { Colon::With } else { Colon::Without };
-        let after = rest.strip_prefix(':').unwrap_or(rest);
+        let after = rest.trim_prefix(':');
         let length = rest.len() - after.len() + 1;
 
         Ok(Some(match after.chars().next() {

@@ -181,7 +181,7 @@ impl<'a> Reader<'a> {
             return history.get(history.index_of(-1)?);
         }
 
-        let digits = self.rest.strip_prefix('-').unwrap_or(self.rest);
+        let digits = self.rest.trim_prefix('-');
         if digits.starts_with(|letter: char| letter.is_ascii_digit()) {
             let sign = if self.skip('-') { -1 } else { 1 };
             let number = i64::try_from(self.number()?).ok()?;

@@ -306,9 +306,8 @@ impl Printf<'_> {
         }
 
         let text = word.trim_start();
-        let (sign, digits) = text
-            .strip_prefix('-')
-            .map_or((1, text.strip_prefix('+').unwrap_or(text)), |digits| (-1, digits));
+        let (sign, digits) =
+            text.strip_prefix('-').map_or((1, text.trim_prefix('+')), |digits| (-1, digits));
         let (radix, digits) = match digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X"))
         {
             Some(hex) => (16, hex),

@@ -133,7 +133,7 @@ impl Parser<'_, '_> {
             && !self.peek(1).is_some_and(is_binary)
         {
             self.at += 1;
-            is_negated = !is_negated;
+            is_negated.toggle();
         }
         self.primary().map(|value| value != is_negated)
     }

@@ -26,7 +26,7 @@ impl Psql {
         match name {
             "q" | "quit" => self.stage = Stage::Done,
             "x" => {
-                self.options.style.is_expanded = !self.options.style.is_expanded;
+                self.options.style.is_expanded.toggle();
                 let word = if self.options.style.is_expanded { "on" } else { "off" };
                 self.print_line(&format!("Expanded display is {word}."));
             }

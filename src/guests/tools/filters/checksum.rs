@@ -113,7 +113,7 @@ impl Check {
 
         for line in String::from_utf8_lossy(&bytes).lines().rev() {
             if let Some((sum, file)) = line.split_once(' ').filter(|(sum, _)| sum.len() == length) {
-                let file = file.strip_prefix([' ', '*']).unwrap_or(file);
+                let file = file.trim_prefix([' ', '*']);
                 self.entries.push(Entry { sum: sum.to_owned(), file: file.to_owned() });
             }
         }

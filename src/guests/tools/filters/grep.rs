@@ -46,7 +46,7 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, Com
                 let patterns = read_option_file(given.text(), context)
                     .map_err(|error| (TROUBLE, format!("{}: {error}", given.text())))?;
                 has_no_pattern |= patterns.is_empty();
-                given.replace("-e", patterns.strip_suffix('\n').unwrap_or(&patterns).to_owned());
+                given.replace("-e", patterns.trim_suffix('\n').to_owned());
             }
             "--color" => {
                 let when = given.value.as_deref().unwrap_or("auto");

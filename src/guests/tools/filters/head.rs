@@ -148,7 +148,7 @@ impl Amount {
         let sign = text.chars().next().filter(|c| "+-".contains(*c));
 
         let count = parse_count(&text[usize::from(sign.is_some())..]).ok_or_else(|| {
-            let text = text.strip_prefix('-').unwrap_or(text);
+            let text = text.trim_prefix('-');
             match invocation.flavour {
                 Flavour::Gnu => format!("invalid number of {name}: '{text}'"),
                 Flavour::Busybox => format!("invalid number '{}'", text.trim_start_matches('+')),

@@ -36,7 +36,7 @@ pub(super) struct Line<'a> {
 
 pub(super) fn lines(bytes: &[u8]) -> impl DoubleEndedIterator<Item = Line<'_>> {
     bytes.split_inclusive(|byte| *byte == b'\n').map(|line| {
-        let text = line.strip_suffix(b"\n").unwrap_or(line);
+        let text = line.trim_suffix(b"\n");
         Line { text, end: &line[text.len()..] }
     })
 }

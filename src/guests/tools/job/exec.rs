@@ -65,7 +65,7 @@ fn invalid_option(word: &str) -> CommandError {
 /// `nohup command…`: ignores `SIGHUP`, and takes the standard streams off the terminal.
 pub(crate) fn nohup(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
     let arguments = &context.argv[1..];
-    let command = arguments.strip_prefix(&["--".to_owned()]).unwrap_or(arguments);
+    let command = arguments.trim_prefix(&["--".to_owned()]);
     if command.is_empty() {
         return Err((OWN_FAILURE, "missing operand".to_owned()));
     }

@@ -193,7 +193,7 @@ impl<'w> Parser<'w> {
                 // A loop, so that no number of them overflows the stack.
                 let mut is_negated = true;
                 while self.eat(&["!", "-not"]) {
-                    is_negated = !is_negated;
+                    is_negated.toggle();
                 }
 
                 let inner = self.test_or_action()?;

@@ -181,7 +181,7 @@ impl Guest for Stress {
 /// The value of an option, or an empty one. A letter may have `=` before it too: `-c=2`.
 fn value<'a>(parser: &mut Parser<'a>) -> &'a str {
     let value = parser.value().unwrap_or("");
-    value.strip_prefix('=').unwrap_or(value)
+    value.trim_prefix('=')
 }
 
 fn worker_count(parser: &mut Parser<'_>) -> Result<usize, CommandError> {

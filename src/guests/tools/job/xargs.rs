@@ -215,7 +215,7 @@ impl Xargs {
             }
             SplitMode::Byte(delimiter) if !text.is_empty() => {
                 let delimiter = char::from(delimiter);
-                let text = text.strip_suffix(delimiter).unwrap_or(text);
+                let text = text.trim_suffix(delimiter);
                 self.items.extend(text.split(delimiter).map(|word| vec![word.to_owned()]));
             }
             SplitMode::Byte(_) => {}

@@ -72,7 +72,7 @@ fn options_with_value(name: &str) -> &'static str {
 
 /// Splits into lines without their newlines.
 fn lines(text: &[u8]) -> Vec<&[u8]> {
-    let text = text.strip_suffix(b"\n").unwrap_or(text);
+    let text = text.trim_suffix(b"\n");
     if text.is_empty() { Vec::new() } else { text.split(|byte| *byte == b'\n').collect() }
 }
 

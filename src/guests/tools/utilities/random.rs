@@ -86,7 +86,7 @@ fn shuffle_lines(line: &CommandLine, inputs: Vec<Input>, context: &mut Context<'
         for at in 0..wanted(line, lines.len() as u64) as usize {
             order.swap(at, at + stream.below((lines.len() - at) as u64) as usize);
             let chosen = lines[order[at]];
-            context.out.extend_from_slice(chosen.strip_suffix(b"\n").unwrap_or(chosen));
+            context.out.extend_from_slice(chosen.trim_suffix(b"\n"));
             context.out.push(b'\n');
         }
     }

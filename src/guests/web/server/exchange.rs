@@ -127,7 +127,7 @@ impl Exchange {
             Some(at) if !target.contains('?') => &self.request.path[at..],
             _ => "",
         };
-        let path = target.strip_prefix('/').unwrap_or(target);
+        let path = target.trim_prefix('/');
         self.request.path = format!("/{path:.FIELD_MAX$}{query}").into();
     }
 

@@ -255,7 +255,7 @@ impl ActiveSession {
         self.session.look_at_present();
         // Both copies keep the pace of the one that was in front.
         *self.session.pace_mut() = *other.pace();
-        self.is_fork = !self.is_fork;
+        self.is_fork.toggle();
         self.view.epoch += 1;
         Some("said-swapped")
     }

@@ -26,7 +26,7 @@ fn in_foreground(line: &str) -> &str {
         return line;
     }
     let line = line.trim_end_matches('&').trim_end();
-    line.strip_suffix(">/dev/null").unwrap_or(line).trim_end()
+    line.trim_suffix(">/dev/null").trim_end()
 }
 
 /// Whether a command may wait for ever for something that only another command can change.

@@ -150,7 +150,7 @@ impl Reader<'_> {
 
     fn command_line(&self, command: &WhyLink) -> String {
         let program = format!("{} ", command.actor);
-        let arguments = command.text.strip_prefix(&program).unwrap_or(&command.text);
+        let arguments = command.text.trim_prefix(&program);
         shortened(&format!("{program}{arguments}"))
     }
 

@@ -71,7 +71,7 @@ impl Subject {
         from: Source,
     ) -> Result<Self, SubjectError> {
         if text.contains("://") {
-            let address = text.strip_prefix("tcp://").unwrap_or(text);
+            let address = text.trim_prefix("tcp://");
             Target::parse(address).ok_or_else(|| SubjectError::BadUrl(text.to_owned()))?;
             return Ok(Self::Request { from, url: text.to_owned() });
         }

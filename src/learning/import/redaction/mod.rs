@@ -239,7 +239,7 @@ impl Redactor {
             Field::Text if name == "expression" => {
                 let mut is_literal = true;
                 values::map_parts(text, &['"', '\''], &mut |part| {
-                    is_literal = !is_literal;
+                    is_literal.toggle();
                     if is_literal { self.value(Holds::Anything, part) } else { self.name(part) }
                 })
             }

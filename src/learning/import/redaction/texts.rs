@@ -161,7 +161,7 @@ impl<'s> Scan<'s> {
     }
 
     fn word(&mut self, word: &'s str) {
-        let name = word.strip_suffix(':').unwrap_or(word);
+        let name = word.trim_suffix(':');
         let is_credential = self.holds == Holds::Credential && !word.starts_with("--");
         let is_variable = self.previous.ends_with('$');
 

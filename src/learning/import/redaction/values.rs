@@ -18,7 +18,7 @@ pub(super) fn map_parts(
 ) -> String {
     let mut changed = String::new();
     for ended in text.split_inclusive(separators) {
-        let part = ended.strip_suffix(separators).unwrap_or(ended);
+        let part = ended.trim_suffix(separators);
         changed += &change(part);
         changed += &ended[part.len()..];
     }

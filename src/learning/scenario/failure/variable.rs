@@ -340,7 +340,7 @@ fn shell_word(word: &str, variables: &[(String, String)]) -> String {
 
     // `$$` is how a manifest writes a `$` that begins no variable.
     let line = Vec::from_iter(quoted(word).split("$$").map(for_shell)).join("$$");
-    let alone = line.strip_prefix("''\"").and_then(|rest| rest.strip_suffix("\"''"));
+    let alone = line.strip_circumfix("''\"", "\"''");
     alone.map_or_else(|| line.clone(), |variable| format!("\"{variable}\""))
 }
 

@@ -253,7 +253,7 @@ pub(super) fn conjuncts(source: &str) -> Vec<&str> {
 }
 
 pub(super) fn without_parentheses(source: &str) -> &str {
-    let inner = source.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+    let inner = source.strip_circumfix('(', ')');
     inner.filter(|_| top_level(source).count() == 1).map_or(source, str::trim)
 }
 
@@ -262,5 +262,5 @@ pub(super) fn without_parentheses(source: &str) -> &str {
 pub(super) fn last_call(source: &str) -> Option<(&str, &str, &str)> {
     let (callee, arguments) = source.split_at(top_level(source).last()?);
     let (receiver, name) = callee.rsplit_once('.').unwrap_or(("", callee));
-    Some((receiver.trim(), name, arguments.strip_prefix('(')?.strip_suffix(')')?))
+    Some((receiver.trim(), name, arguments.strip_circumfix('(', ')')?))
 }

@@ -361,7 +361,7 @@ fn quantity_in(source: &str) -> Option<&str> {
 
 /// The elements of `[a, b]`.
 fn literal_elements(list: &str) -> Option<Vec<&str>> {
-    let inner = list.strip_prefix('[')?.strip_suffix(']')?;
+    let inner = list.strip_circumfix('[', ']')?;
     (top_level(list).count() == 1 && !inner.trim().is_empty()).then(|| split(inner, &[","]))
 }
 

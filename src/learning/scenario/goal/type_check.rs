@@ -48,7 +48,7 @@ impl<'p> TypeCheck<'p> {
         let before = self.source.get(..offset).unwrap_or_default();
         // The parser gives the position of the parenthesis; the error is shown at the name.
         let before = match &at.expr {
-            Expr::Call(called) => before.strip_suffix(called.func_name.as_str()).unwrap_or(before),
+            Expr::Call(called) => before.trim_suffix(called.func_name.as_str()),
             _ => before,
         };
 

@@ -251,7 +251,7 @@ fn has_charts_at(address: &str) -> bool {
 }
 
 fn internet_address(word: &str) -> Option<&str> {
-    let address = word.strip_prefix("--filename=").unwrap_or(word);
+    let address = word.trim_prefix("--filename=");
     let rest = ["https://", "oci://"].iter().find_map(|scheme| address.strip_prefix(scheme))?;
     let host = rest.split(['/', ':']).next()?;
 

@@ -240,7 +240,7 @@ fn split(snippet: &Snippet, cluster: &Cluster) -> Vec<(usize, Piece)> {
 }
 
 fn is_command(line: &str, cluster: &Cluster) -> bool {
-    let line = line.strip_prefix("$ ").unwrap_or(line);
+    let line = line.trim_prefix("$ ");
     let first = line.split_whitespace().next().filter(|_| !line.starts_with(EXIT_REPORT));
     let Some(first) = first else { return false };
     let first = first.split(['<', ';']).next().unwrap_or(first);
@@ -271,7 +271,7 @@ fn command(text: &str) -> (Piece, usize) {
     let command = text[start..length].trim().to_owned();
     let words: Vec<&str> = first_line[start..].split_whitespace().collect();
 
-    let piece = match words.strip_prefix(&["sudo"]).unwrap_or(&words) {
+    let piece = match words.trim_prefix(&["sudo"]) {
         _ if has_placeholder(&command) => Piece::ByHand(command),
         [editor, arguments @ ..] if EDITORS.contains(editor) => {
             let file = arguments.iter().find(|word| !word.starts_with(['-', '+']));

@@ -52,7 +52,7 @@ fn value_of<'w>(words: &[&'w str], short: &str, long: &str) -> Option<&'w str> {
     words.iter().enumerate().rev().find_map(|(index, word)| {
         match word.strip_prefix(long).or(word.strip_prefix(short))? {
             "" => words.get(index + 1).copied(),
-            rest => Some(rest.strip_prefix('=').unwrap_or(rest)),
+            rest => Some(rest.trim_prefix('=')),
         }
     })
 }

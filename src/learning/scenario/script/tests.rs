@@ -1,5 +1,7 @@
 //! Scripts in, the bash that runs out.
 
+use std::assert_matches;
+
 use super::{ScriptReader, to_bash};
 use crate::Command;
 
@@ -93,7 +95,7 @@ fn a_command_takes_as_many_lines_as_bash_gives_it() {
 fn an_entry_of_several_lines_is_one_command_unless_kubectl_follows() {
     let one = Command::parse("kubectl get pods\n  -A").unwrap();
     assert_eq!(to_bash(&one, &|_| Ok(String::new())).unwrap(), "kubectl get pods -A");
-    assert!(matches!(Command::parse("kubectl get pods\nkubectl get nodes"), Ok(Command::Shell(_))));
+    assert_matches!(Command::parse("kubectl get pods\nkubectl get nodes"), Ok(Command::Shell(_)));
 }
 
 #[test]

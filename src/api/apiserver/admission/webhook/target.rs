@@ -43,7 +43,7 @@ pub(super) fn resolve(
     }
 
     let url = client.url.clone().unwrap_or_default();
-    let rest = url.strip_prefix("https://").unwrap_or(&url);
+    let rest = url.trim_prefix("https://");
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
     let (host, port) = match authority.rsplit_once(':') {
         Some((host, port)) => (host, port.parse().unwrap_or(443)),

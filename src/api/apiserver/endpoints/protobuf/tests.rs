@@ -1,6 +1,8 @@
 //! Tests of protobuf decoding: bodies recorded from kubectl 1.33, compared with the output of the
 //! same command under `--dry-run=client -o json` (without nulls), and malformed bodies.
 
+use std::assert_matches;
+
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use proptest::prelude::*;
@@ -117,7 +119,7 @@ fn invalid_bodies_give_go_errors() {
         text(&body("v1", "Pod", &number(1, 1))),
         "proto: wrong wireType = 0 for field metadata"
     );
-    assert!(matches!(decode(&body("v1", "Gizmo", &[])), Err(DecodeError::UnknownKind { .. })));
+    assert_matches!(decode(&body("v1", "Gizmo", &[])), Err(DecodeError::UnknownKind { .. }));
 }
 
 #[test]

@@ -97,12 +97,12 @@ fn starts_with_unit(text: &str) -> bool {
 }
 
 fn is_hex_color(text: &str) -> bool {
-    let digits = text.strip_prefix('#').unwrap_or(text);
+    let digits = text.trim_prefix('#');
     is_hex(digits, 3) || is_hex(digits, 6)
 }
 
 fn is_rgb_color(text: &str) -> bool {
-    let list = text.strip_prefix("rgb(").and_then(|rest| rest.strip_suffix(')'));
+    let list = text.strip_circumfix("rgb(", ')');
     let parts: Vec<&str> = list.unwrap_or_default().split(',').map(str::trim).collect();
 
     // The round trip refuses signs and leading zeros.

@@ -58,7 +58,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     }
 
     for (index, search) in searches.iter().enumerate().filter(|(_, search)| *search != ".") {
-        let search = search.strip_suffix('.').unwrap_or(search);
+        let search = search.trim_suffix('.');
         errors.all_invalid(list.index(index), search, search_domain(search));
     }
 
@@ -80,7 +80,7 @@ fn search_domain(name: &str) -> Vec<String> {
         messages.push(format!("must be no more than {} characters", names::SUBDOMAIN_LENGTH_MAX));
     }
 
-    let mut labels = name.split('.').map(|label| label.strip_prefix('_').unwrap_or(label));
+    let mut labels = name.split('.').map(|label| label.trim_prefix('_'));
     if !labels.all(is_lowercase_word) {
         messages.push(format!(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, \

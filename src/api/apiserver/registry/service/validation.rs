@@ -99,7 +99,7 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
 
     // The name may be fully qualified, with a dot at the end.
     let name = spec.external_name.as_deref().unwrap_or_default();
-    match name.strip_suffix('.').unwrap_or(name) {
+    match name.trim_suffix('.') {
         "" => errors.required("spec.externalName", ""),
         name => errors.all_invalid("spec.externalName", name, names::dns1123_subdomain(name)),
     }

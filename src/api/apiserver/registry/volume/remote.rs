@@ -299,7 +299,7 @@ fn validate_quobyte(source: &Value, field: Path<'_>, errors: &mut Errors) {
 /// Whether Go's `net.SplitHostPort` accepts it, which looks only at colons and brackets.
 fn is_host_and_port(address: &str) -> bool {
     let Some((host, port)) = address.rsplit_once(':') else { return false };
-    let is_host = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+    let is_host = match host.strip_circumfix('[', ']') {
         Some(inner) => !inner.contains(['[', ']']),
         None => !host.contains(['[', ']', ':']),
     };

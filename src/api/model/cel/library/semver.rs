@@ -29,7 +29,7 @@ fn parse(text: &str, is_tolerant: bool) -> Result<Version, String> {
 /// `v01.2` as `1.2.0`: no `v`, no zeros in front, three numbers.
 fn normalize(text: &str) -> Result<String, String> {
     let mut parts: Vec<String> =
-        text.strip_prefix('v').unwrap_or(text).splitn(3, '.').map(strip_leading_zeros).collect();
+        text.trim_prefix('v').splitn(3, '.').map(strip_leading_zeros).collect();
     if parts.len() < 3 && parts.last().is_some_and(|last| last.contains(['+', '-'])) {
         return Err("short version cannot contain PreRelease/Build meta data".to_owned());
     }

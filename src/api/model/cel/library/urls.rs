@@ -168,7 +168,7 @@ fn port_at(host: &str) -> usize {
 
 fn get_hostname(url: &Url) -> CelString<'static> {
     let name = &url.host[..port_at(&url.host)];
-    let inner = name.strip_prefix('[').and_then(|name| name.strip_suffix(']'));
+    let inner = name.strip_circumfix('[', ']');
     CelString::from(inner.unwrap_or(name).to_owned())
 }
 

@@ -319,7 +319,7 @@ impl Workflow<'_> {
 
         if let Some(endpoint) = cluster["controlPlaneEndpoint"].as_str() {
             validation::check_endpoint(endpoint)?;
-            let host = endpoint.strip_suffix(':').unwrap_or(endpoint);
+            let host = endpoint.trim_suffix(':');
             if !host.contains(':') {
                 cluster["controlPlaneEndpoint"] = format!("{host}:{API_PORT}").into();
             }
@@ -374,7 +374,7 @@ impl Workflow<'_> {
         }
 
         let Some(endpoint) = configuration.endpoint() else { return Ok(()) };
-        let host = endpoint.strip_suffix(&format!(":{API_PORT}")).unwrap_or(endpoint);
+        let host = endpoint.trim_suffix(&format!(":{API_PORT}"));
         let address = host.parse().ok().or_else(|| self.link.address_of(host));
         if address.is_some_and(|address| self.blueprint().has_api_at(address)) {
             return Ok(());

@@ -339,7 +339,7 @@ fn of_secret(secret: &Value) -> Result<BootstrapToken, String> {
     let name = secret["metadata"]["name"].as_str().unwrap_or_default();
     let field = |key: &str| {
         let bytes = STANDARD.decode(secret["data"][key].as_str().unwrap_or_default());
-        String::from_utf8_lossy(&bytes.expect("the server has encoded it")).into_owned()
+        String::from_utf8_lossy_owned(bytes.expect("the server has encoded it"))
     };
     let required = |key: &str| {
         let value = Some(field(key)).filter(|value| !value.is_empty());

@@ -24,15 +24,14 @@ pub(super) fn newest_patch(version: Version) -> Version {
 
 /// Whether a text is a semantic version, with or without a `v`.
 pub(super) fn is_number(text: &str) -> bool {
-    let number =
-        text.strip_prefix('v').unwrap_or(text).split(['-', '+']).next().unwrap_or_default();
+    let number = text.trim_prefix('v').split(['-', '+']).next().unwrap_or_default();
     number.split('.').count() == 3 && number.split('.').all(|it| it.parse::<u32>().is_ok())
 }
 
 /// A label such as `stable-1` stands for the release of kubeadm itself, as it does for a kubeadm
 /// that cannot ask dl.k8s.io.
 pub(super) fn find_version(text: &str, own: Version) -> Result<Version, Failure> {
-    let label = text.strip_prefix("release/").unwrap_or(text);
+    let label = text.trim_prefix("release/");
     let series = label.strip_prefix("stable").or(label.strip_prefix("latest"));
     let minor = series.and_then(|rest| rest.strip_prefix("-1.")?.parse::<u32>().ok());
     if matches!(series, Some("" | "-1")) || minor.is_some_and(|minor| minor >= own.minor) {

@@ -66,7 +66,7 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
 
 /// A count such as `2`, or a percentage such as `50%`.
 fn count_or_percentage(text: &str, flag: &str) -> Result<Value, Failure> {
-    let digits = text.strip_suffix('%').unwrap_or(text);
+    let digits = text.trim_suffix('%');
     if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(Failure::client(format!("invalid format specified for {flag}")));
     }

@@ -205,7 +205,7 @@ fn check_urls(urls: &[&str], verbs: &[&str]) -> Result<(), Failure> {
         if !url.starts_with('/') {
             return Err(Failure::client("nonResourceURL should start with /"));
         }
-        if url.strip_suffix('*').unwrap_or(url).contains('*') {
+        if url.trim_suffix('*').contains('*') {
             return Err(Failure::client(
                 "nonResourceURL only supports wildcard matches when '*' is at the end",
             ));

@@ -37,7 +37,7 @@ fn split(text: &str) -> Vec<String> {
         is_quoted ^= ch == '"';
         ch == ',' && !is_quoted
     });
-    let unquote = |field: &str| match field.strip_prefix('"').and_then(|it| it.strip_suffix('"')) {
+    let unquote = |field: &str| match field.strip_circumfix('"', '"') {
         Some(inner) => inner.replace("\"\"", "\""),
         None => field.to_owned(),
     };

@@ -121,7 +121,7 @@ fn last_first(whole: &str) -> Option<(String, String)> {
 /// It stays text, with its leading zeros.
 fn student_number(cell: &str) -> Result<String> {
     // Two ways to keep a spreadsheet from dropping those zeros.
-    let formula = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"'));
+    let formula = cell.strip_circumfix("=\"", '"');
     let number = unless_blank(formula.or(cell.strip_prefix('\'')).unwrap_or(cell));
 
     let is_number = |text: &str| text.replace(',', ".").parse::<f64>().is_ok();
@@ -136,7 +136,7 @@ fn email(cell: &str) -> Result<String> {
     // As a mail program copies it: `Ada <ada@example.edu>`.
     let bracketed = cell.strip_suffix('>').and_then(|rest| rest.rsplit_once('<'));
     let address = unless_blank(bracketed.map_or(cell, |(_, address)| address));
-    let address = address.strip_prefix("mailto:").unwrap_or(address);
+    let address = address.trim_prefix("mailto:");
 
     let parts: Vec<&str> = address.split('@').collect();
     let is_address = parts.len() == 2 && !parts.contains(&"") && !address.contains([' ', ',', ';']);

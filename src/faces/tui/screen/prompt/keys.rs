@@ -52,7 +52,7 @@ fn without_frame(text: &str) -> String {
 /// What follows the bar of a block of code, if the row begins with one.
 fn behind_bar(row: &str) -> Option<&str> {
     let rest = row.trim_start_matches(FRAME).trim_start().strip_prefix('▏')?;
-    Some(rest.strip_prefix(' ').unwrap_or(rest))
+    Some(rest.trim_prefix(' '))
 }
 
 fn encoded(KeyEvent { code, modifiers }: KeyEvent, modes: Modes) -> Option<String> {

@@ -1,5 +1,7 @@
 //! The menu that `/` opens.
 
+use std::assert_matches;
+
 use podlab_app::lab::list::List;
 use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
 use podlab_app::screen_name::ScreenName;
@@ -25,8 +27,8 @@ fn every_failure_is_below_a_heading() {
         LabBlock::Row { look, .. } => Some(*look),
         _ => None,
     });
-    assert!(matches!(looks.next(), Some(RowLook::Folded | RowLook::Unfolded)));
-    assert!(matches!(looks.next(), Some(RowLook::Failure)));
+    assert_matches!(looks.next(), Some(RowLook::Folded | RowLook::Unfolded));
+    assert_matches!(looks.next(), Some(RowLook::Failure));
 }
 
 #[slow]

@@ -60,7 +60,7 @@ impl Attribute {
             Self::FootComment => &notes.foot,
         };
         let lines = comment.lines().filter(|line| *line != "---");
-        lines.map(|line| line.strip_prefix("# ").unwrap_or(line)).collect::<Vec<_>>().join("\n")
+        lines.map(|line| line.trim_prefix("# ")).collect::<Vec<_>>().join("\n")
     }
 
     fn assign(self, node: &mut Node, text: &str) -> Outcome<()> {

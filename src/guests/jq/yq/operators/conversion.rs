@@ -183,7 +183,7 @@ pub(super) fn envsubst(it: &mut Evaluator<'_>, call: Call<'_>) -> Result {
 
         if reference.is_empty() {
             text.push('$');
-            rest = rest.strip_prefix('$').unwrap_or(rest);
+            rest = rest.trim_prefix('$');
         } else {
             text += &expand(it, reference, options)?;
         }
@@ -215,7 +215,7 @@ fn expand(it: &mut Evaluator<'_>, reference: &str, options: &str) -> Outcome<Str
 fn file_text(it: &mut Evaluator<'_>, call: Call<'_>) -> Outcome<String> {
     let file = it.text(call.expr.right(), call.context)?;
     match it.host.read_file(&file) {
-        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+        Ok(bytes) => Ok(String::from_utf8_lossy_owned(bytes)),
         Err(errno) => fail(format!("failed to load {file}: {}", file_error(&file, errno))),
     }
 }

@@ -42,7 +42,7 @@ fn fill(it: &mut Evaluator<'_>, template: &str, context: Context<'_>) -> Outcome
         text += before;
         let Some(inner) = after.strip_prefix('(') else {
             text.push('\\');
-            rest = after.strip_prefix('\\').unwrap_or(after);
+            rest = after.trim_prefix('\\');
             continue;
         };
 

@@ -353,7 +353,7 @@ impl Less {
 
     fn compile(&mut self) {
         let Some(typed) = self.history.last() else { return };
-        let source = typed.strip_prefix('!').unwrap_or(typed);
+        let source = typed.trim_prefix('!');
         self.is_inverted = source != typed;
         self.pattern = compile(source, self.options.ignores_case(source));
     }

@@ -119,7 +119,7 @@ fn common_prefix<'a>(one: &'a str, other: &str) -> &'a str {
 }
 
 fn last_part(file: &str) -> &str {
-    let file = file.strip_suffix('/').unwrap_or(file);
+    let file = file.trim_suffix('/');
     file.rsplit('/').next().unwrap_or(file)
 }
 

@@ -273,7 +273,7 @@ fn is_assignment(word: &str) -> bool {
 fn variable_at_end(word: &str) -> Option<&str> {
     let start = word.rfind('$').filter(|at| !word[..*at].ends_with('\\'))?;
     let name = &word[start + 1..];
-    let name = name.strip_prefix('{').unwrap_or(name);
+    let name = name.trim_prefix('{');
     (name_length(name) == name.len()).then_some(&word[start..])
 }
 

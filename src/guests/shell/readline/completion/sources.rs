@@ -149,12 +149,12 @@ impl Shell {
 
         while let Some((before, after)) = rest.split_once('$') {
             expanded.push_str(before);
-            let inside = after.strip_prefix('{').unwrap_or(after);
+            let inside = after.trim_prefix('{');
             let (name, following) = inside.split_at(name_length(inside));
             match self.state.value(name).filter(|it| !it.is_empty() && expanded.len() < PATH_MAX) {
                 Some(value) => {
                     expanded.push_str(&value);
-                    rest = following.strip_prefix('}').unwrap_or(following);
+                    rest = following.trim_prefix('}');
                 }
                 None => {
                     expanded.push('$');

@@ -57,7 +57,7 @@ impl Column {
     /// The sequence that was made for the column. It keeps its name when the column or the table is
     /// renamed.
     pub(crate) fn sequence(&self) -> Option<&str> {
-        self.default.as_deref()?.strip_prefix("nextval('")?.strip_suffix("'::regclass)")
+        self.default.as_deref()?.strip_circumfix("nextval('", "'::regclass)")
     }
 }
 

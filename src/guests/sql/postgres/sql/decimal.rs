@@ -48,12 +48,12 @@ impl Decimal {
         let (text, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
         let (sign, text) = match text.strip_prefix('-') {
             Some(text) => (-1, text),
-            None => (1, text.strip_prefix('+').unwrap_or(text)),
+            None => (1, text.trim_prefix('+')),
         };
         let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
 
-        let exponent = exponent.strip_prefix('+').unwrap_or(exponent);
-        let size = exponent.strip_prefix('-').unwrap_or(exponent);
+        let exponent = exponent.trim_prefix('+');
+        let size = exponent.trim_prefix('-');
         if whole.len() + rest.len() == 0
             || ![whole, rest, size].into_iter().all(is_digits)
             || size.is_empty()

@@ -142,7 +142,7 @@ fn integer_range_error(kind: SqlType, text: &str) -> SqlError {
 
 /// Returns the canonical hyphenated form.
 fn normalize_uuid(text: &str) -> Option<String> {
-    let text = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')).unwrap_or(text);
+    let text = text.strip_circumfix('{', '}').unwrap_or(text);
     let digits = text.replace('-', "").to_lowercase();
     let is_fine = digits.len() == 32 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     is_fine.then(|| {

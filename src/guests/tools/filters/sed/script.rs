@@ -309,7 +309,7 @@ impl<'t> Parser<'t> {
     fn text(&mut self) -> String {
         self.skip(|c| c == ' ' || c == '\t');
         if let Some(rest) = self.rest.strip_prefix('\\') {
-            self.rest = rest.strip_prefix('\n').unwrap_or(rest);
+            self.rest = rest.trim_prefix('\n');
         }
         let mut text = String::new();
         while let Some(c) = self.rest.chars().next() {

@@ -72,7 +72,7 @@ impl<'a> Field<'a> {
             return Err(not_modelled("nested parts"));
         }
 
-        let source = value.strip_prefix(['@', '<']).unwrap_or(value);
+        let source = value.trim_prefix(['@', '<']);
         let (word, mut rest) = next_word(source)?;
         field.content = match value.chars().next() {
             Some('@') if word.contains(',') && !source.starts_with('"') => {

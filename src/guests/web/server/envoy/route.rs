@@ -42,7 +42,7 @@ fn text(value: &Json) -> Text {
     Text::parse(string(value), ("%", '%'), Some('\\'), |name| match name {
         "HOSTNAME" => Some(Value::Hostname),
         "DOWNSTREAM_REMOTE_ADDRESS_WITHOUT_PORT" => Some(Value::Client),
-        _ => Some(header(name.strip_prefix("REQ(")?.strip_suffix(')')?)),
+        _ => Some(header(name.strip_circumfix("REQ(", ')')?)),
     })
 }
 

@@ -190,7 +190,7 @@ fn action(words: &[&str], settings: &mut Settings) -> Option<Action> {
         after(words, &["status", "deny_status", "code"]).and_then(|text| text.parse().ok());
     let redirect_status = status.unwrap_or(302);
 
-    Some(match *words.strip_prefix(&["http-request"]).unwrap_or(words) {
+    Some(match *words.trim_prefix(&["http-request"]) {
         ["http-response", "set-header" | "add-header", name, value] => {
             Action::ResponseHeader(name.into(), text(value))
         }

@@ -217,7 +217,7 @@ fn can_open_lab(context: &Context<'_>) -> bool {
 /// `break sigterm` or `podlab break sigterm`, and in the lab just `sigterm`.
 #[must_use]
 pub fn search_in_line<'l>(session: &Session, line: &'l str) -> Option<&'l str> {
-    let command = line.strip_prefix("podlab ").unwrap_or(line).trim_start();
+    let command = line.trim_prefix("podlab ").trim_start();
     let (word, search) = command.split_once(' ').unwrap_or((command, ""));
     if word == "break" {
         return Some(search.trim_start());

@@ -178,7 +178,7 @@ fn converted(site: &Site, written: &str, wanted: Type) -> Option<String> {
             Some(format!("[{}]", Vec::from_iter(items).join(", ")))
         }
         (Value::Array(items), _) if items.len() == 1 => {
-            Some(written.strip_prefix('[')?.strip_suffix(']')?.to_owned())
+            Some(written.strip_circumfix('[', ']')?.to_owned())
         }
         (Value::String(_) | Value::Number(_), Type::Fields) if !bare.contains([':', '=', ' ']) => {
             let field = shape.required().pop().unwrap_or("name");

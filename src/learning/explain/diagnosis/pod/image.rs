@@ -352,8 +352,8 @@ impl<'c> Wanted<'c> {
 
 /// As people write it: `nginx`, `podlab/web`, `registry.k8s.io/pause`.
 fn short_name(name: &str) -> &str {
-    let name = name.strip_prefix("docker.io/").unwrap_or(name);
-    name.strip_prefix("library/").unwrap_or(name)
+    let name = name.trim_prefix("docker.io/");
+    name.trim_prefix("library/")
 }
 
 /// The entry for a registry in the Docker configuration of a Secret.
