@@ -87,9 +87,9 @@ fn bytes_that_are_no_text_are_told_with_place_and_remedy() {
 
     assert_eq!(
         message(b"a\r\nb\rcaf\xe9 au lait"),
-        "3:4: the byte 0xE9 is not UTF-8; save it as UTF-8"
+        "3:4: the byte 0xE9 is not valid UTF-8 here; save it as UTF-8"
     );
-    assert_has(&message(b"\xff\xfea\0\x00\xd8b\0"), &["1:2: 0xD800 is only half"]);
+    assert_has(&message(b"\xff\xfea\0\x00\xd8b\0"), &["1:2: ", "not valid UTF-16LE"]);
     assert_has(&message(b"\xfe\xff\0a\0"), &["1:2: the text ends in the middle of a character"]);
     assert_has(&message(&little_endian("kind")[2..]), &["UTF-16 without a byte order mark"]);
     assert_has(&message(b"\xff\xfe\0\0a\0\0\0"), &["UTF-32"]);

@@ -9,9 +9,10 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use hmac::{KeyInit, Mac};
 use serde::Serialize;
 use serde_json::Value;
-use sha2::{Digest, Sha256};
+use sha2::Sha256;
 
 /// The issuer of legacy service account tokens, which are stored in Secrets.
 pub const LEGACY_ISSUER: &str = "kubernetes/serviceaccount";
@@ -28,8 +29,6 @@ pub const LEGACY_CLAIMS: [&str; 4] = [
 /// Source: `WarnOnlyBoundTokenExpirationSeconds`, `ExpirationExtensionSeconds`.
 pub const AUTOMOUNT_TTL_SECONDS: i64 = 3607;
 pub const EXTENDED_TTL_SECONDS: i64 = 365 * 24 * 3600;
-
-const SHA256_BLOCK_BYTES: usize = 64;
 
 /// A key with its signature algorithm.
 pub trait Signer: Debug + Send + Sync {
@@ -107,22 +106,10 @@ impl Signer for Hmac {
         None
     }
 
-    /// RFC 2104.
     fn sign(&self, text: &[u8]) -> Vec<u8> {
-        let mut key = if self.0.len() > SHA256_BLOCK_BYTES {
-            Sha256::digest(&self.0).to_vec()
-        } else {
-            self.0.clone()
-        };
-        key.resize(SHA256_BLOCK_BYTES, 0);
-
-        let inner = Sha256::new().chain_update(padded(&key, 0x36)).chain_update(text).finalize();
-        Sha256::new().chain_update(padded(&key, 0x5c)).chain_update(inner).finalize().to_vec()
+        let mac = hmac::Hmac::<Sha256>::new_from_slice(&self.0).expect("a key may have any length");
+        mac.chain_update(text).finalize().into_bytes().to_vec()
     }
-}
-
-fn padded(key: &[u8], pad: u8) -> Vec<u8> {
-    key.iter().map(|byte| byte ^ pad).collect()
 }
 
 #[must_use]

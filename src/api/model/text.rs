@@ -1,14 +1,11 @@
 //! The decoder of all text that comes from outside: UTF-8, or UTF-16 with a byte order mark, as
 //! Windows PowerShell writes it.
 
-use super::yaml::Place;
+use std::borrow::Cow;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Encoding {
-    Utf8,
-    Utf16LittleEndian,
-    Utf16BigEndian,
-}
+use encoding_rs::{DecoderResult, UTF_8};
+
+use super::yaml::Place;
 
 /// Bytes that are not valid text. The message begins with `LINE:COLUMN`, to follow a file name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -22,16 +19,12 @@ pub struct NotText {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Problem {
-    #[error("the byte 0x{0:02X} is not UTF-8")]
-    NotUtf8(u8),
-    #[error("0x{0:04X} is only half of a UTF-16 character")]
-    HalfOfPair(u16),
+    #[error("the byte 0x{byte:02X} is not valid {encoding} here")]
+    Malformed { byte: u8, encoding: &'static str },
     #[error("the text ends in the middle of a character")]
     CutShort,
-    #[error("this looks like UTF-16 without a byte order mark")]
-    UnmarkedUtf16,
-    #[error("this is UTF-32")]
-    Utf32,
+    #[error("the text begins with zero bytes, like UTF-32 or UTF-16 without a byte order mark")]
+    Zeros,
 }
 
 /// The text of a whole file, without its byte order mark. Line ends stay as they are.
@@ -39,72 +32,39 @@ pub enum Problem {
 /// # Errors
 /// At the first byte that is not part of a character.
 pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    // Without these checks such files would be read as text with a NUL beside each letter.
-    match bytes {
-        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => {
-            return Err(NotText::after(String::new(), Problem::Utf32));
-        }
-        [1..=0x7f, 0, 1..=0x7f, 0, ..] | [0, 1..=0x7f, 0, 1..=0x7f, ..] => {
-            return Err(NotText::after(String::new(), Problem::UnmarkedUtf16));
-        }
-        _ => {}
+    let mut decoder = UTF_8.new_decoder();
+    let room = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+    let mut text = String::with_capacity(room.expect("the bytes fit into memory"));
+    let (result, read) = decoder.decode_to_string_without_replacement(bytes, &mut text, true);
+
+    // These decode without an error, and a parser would not say what is wrong with them.
+    if text.chars().take(2).any(|letter| letter == '\0') {
+        return Err(NotText::after(String::new(), Problem::Zeros));
     }
 
-    let (encoding, rest) = Encoding::split_mark(bytes);
-    encoding.decode(rest)
-}
-
-impl Encoding {
-    /// The encoding that the byte order mark names, or else UTF-8, and the bytes after the mark.
-    #[must_use]
-    pub fn split_mark(bytes: &[u8]) -> (Self, &[u8]) {
-        match bytes {
-            [0xff, 0xfe, rest @ ..] => (Self::Utf16LittleEndian, rest),
-            [0xfe, 0xff, rest @ ..] => (Self::Utf16BigEndian, rest),
-            [0xef, 0xbb, 0xbf, rest @ ..] | rest => (Self::Utf8, rest),
+    match result {
+        DecoderResult::InputEmpty => {
+            text.shrink_to_fit();
+            Ok(text)
         }
-    }
-
-    /// Decodes bytes that come after the byte order mark.
-    ///
-    /// # Errors
-    /// At the first byte that is not part of a character.
-    pub fn decode(self, bytes: &[u8]) -> Result<String, NotText> {
-        match self {
-            Self::Utf8 => utf8(bytes),
-            Self::Utf16LittleEndian => utf16(bytes, u16::from_le_bytes),
-            Self::Utf16BigEndian => utf16(bytes, u16::from_be_bytes),
+        DecoderResult::Malformed(_, 0) if read == bytes.len() => {
+            Err(NotText::after(text, Problem::CutShort))
         }
+        DecoderResult::Malformed(length, read_beyond) => {
+            let byte = bytes[read - usize::from(length + read_beyond)];
+            Err(NotText::after(
+                text,
+                Problem::Malformed { byte, encoding: decoder.encoding().name() },
+            ))
+        }
+        DecoderResult::OutputFull => unreachable!("the text has room for the worst case"),
     }
 }
 
-fn utf8(bytes: &[u8]) -> Result<String, NotText> {
-    str::from_utf8(bytes).map(str::to_owned).map_err(|error| {
-        let (valid, rest) = bytes.split_at(error.valid_up_to());
-        let problem =
-            if error.error_len().is_some() { Problem::NotUtf8(rest[0]) } else { Problem::CutShort };
-        NotText::after(String::from_utf8_lossy(valid).into_owned(), problem)
-    })
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NotText> {
-    let (pairs, odd_byte) = bytes.as_chunks();
-    let mut characters = char::decode_utf16(pairs.iter().copied().map(unit));
-    let mut text = String::with_capacity(pairs.len());
-
-    while let Some(character) = characters.next() {
-        match character {
-            Ok(character) => text.push(character),
-            Err(_) if characters.next().is_none() => {
-                return Err(NotText::after(text, Problem::CutShort));
-            }
-            Err(error) => {
-                return Err(NotText::after(text, Problem::HalfOfPair(error.unpaired_surrogate())));
-            }
-        }
-    }
-
-    if odd_byte.is_empty() { Ok(text) } else { Err(NotText::after(text, Problem::CutShort)) }
+/// Like [`decode`], with U+FFFD for what is not text. For files that are only searched.
+#[must_use]
+pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {
+    UTF_8.decode(bytes).0
 }
 
 impl NotText {

@@ -19,6 +19,7 @@ pub mod hex;
 pub mod history;
 pub mod journal;
 pub mod memo;
+pub mod percent;
 pub mod random;
 pub mod sequence_map;
 pub mod sort;

@@ -5,8 +5,8 @@
 use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
+use super::fnv;
 use super::time::SimDuration;
-use super::{fnv, hex};
 
 /// The alphabet of generated names: no vowels and no look-alikes. Source:
 /// `k8s.io/apimachinery/pkg/util/rand`.
@@ -93,10 +93,12 @@ impl Stream {
 /// Formatted by hand for speed, since every object has a UID.
 #[must_use]
 pub fn uuid_text(bytes: [u8; 16]) -> String {
+    const DIGITS: &[u8; 16] = b"0123456789abcdef";
+
     let mut text = vec![b'-'; 36];
     for (byte, at) in bytes.into_iter().zip(UUID_OFFSETS) {
-        text[at] = hex::DIGITS[usize::from(byte >> 4)];
-        text[at + 1] = hex::DIGITS[usize::from(byte & 0xf)];
+        text[at] = DIGITS[usize::from(byte >> 4)];
+        text[at + 1] = DIGITS[usize::from(byte & 0xf)];
     }
     String::from_utf8(text).expect("digits are ASCII")
 }

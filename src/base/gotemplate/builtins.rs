@@ -10,6 +10,7 @@ use crate::error::Error;
 use crate::execution::{Parameter, Signature};
 use crate::value::Value;
 use crate::{format, text};
+use podlab_engine::percent;
 
 pub(crate) fn signature(name: &str) -> Option<Signature> {
     use Parameter::Any;
@@ -40,7 +41,7 @@ pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Value, Error> {
         ("print", _) => format::print(arguments)?.into(),
         ("println", _) => format::print_line(arguments)?.into(),
         ("printf", [Value::String(layout), values @ ..]) => format::printf(layout, values)?.into(),
-        ("urlquery", _) => text::query_escape(&unescaped(arguments)?).into(),
+        ("urlquery", _) => percent::encode_query(&text::to_bytes(&unescaped(arguments)?)).into(),
         ("html", _) => escape_html(&unescaped(arguments)?).into(),
         ("js", _) => escape_script(&unescaped(arguments)?).into(),
         ("call", [Value::Nil, ..]) => return Err("call of nil".into()),

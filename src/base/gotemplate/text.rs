@@ -77,19 +77,3 @@ pub(crate) fn quote_with(text: &str, mark: char, only_ascii: bool) -> String {
     quoted.push(mark);
     quoted
 }
-
-/// Go's `url.QueryEscape`.
-#[must_use]
-pub fn query_escape(text: &str) -> String {
-    let mut escaped = String::new();
-    for &byte in &*to_bytes(text) {
-        match byte {
-            b' ' => escaped.push('+'),
-            _ if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) => {
-                escaped.push(byte.into())
-            }
-            _ => escaped += &format!("%{byte:02X}"),
-        }
-    }
-    escaped
-}

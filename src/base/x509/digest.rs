@@ -1,8 +1,9 @@
 //! The hash functions of signatures and fingerprints.
 
+use hmac::{EagerHash, Hmac, KeyInit, Mac};
 use md5::Md5;
 use sha1::{Digest as _, Sha1};
-use sha2::{Digest as _, Sha256, Sha384, Sha512};
+use sha2::{Sha256, Sha384, Sha512};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digest {
@@ -36,6 +37,17 @@ impl Digest {
             Self::Sha256 => Sha256::digest(bytes).to_vec(),
             Self::Sha384 => Sha384::digest(bytes).to_vec(),
             Self::Sha512 => Sha512::digest(bytes).to_vec(),
+        }
+    }
+
+    #[must_use]
+    pub fn hmac(self, key: &[u8], message: &[u8]) -> Vec<u8> {
+        match self {
+            Self::Md5 => hmac::<Md5>(key, message),
+            Self::Sha1 => hmac::<Sha1>(key, message),
+            Self::Sha256 => hmac::<Sha256>(key, message),
+            Self::Sha384 => hmac::<Sha384>(key, message),
+            Self::Sha512 => hmac::<Sha512>(key, message),
         }
     }
 
@@ -73,4 +85,9 @@ impl Digest {
             Self::Sha512 => Some(b"\x2a\x86\x48\xce\x3d\x04\x03\x04"),
         }
     }
+}
+
+fn hmac<D: EagerHash>(key: &[u8], message: &[u8]) -> Vec<u8> {
+    let mac = Hmac::<D>::new_from_slice(key).expect("a key may have any length");
+    mac.chain_update(message).finalize().into_bytes().to_vec()
 }

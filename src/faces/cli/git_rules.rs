@@ -68,7 +68,7 @@ fn content(path: &Path, visits: &Visits) -> Result<Vec<u8>> {
 }
 
 fn text(path: &Path, visits: &Visits) -> Result<String> {
-    Ok(String::from_utf8_lossy(&content(path, visits)?).replace('\u{feff}', ""))
+    Ok(podlab_model::text::decode_lossy(&content(path, visits)?).into_owned())
 }
 
 impl<'v> Settings<'v> {

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::path::Path;
 
-use podlab_model::text::Encoding;
+use encoding_rs::{Encoding, UTF_8};
 use podlab_scenario::LanguageTag;
 use podlab_scenario::format::Solution;
 use podlab_session::Session;
@@ -75,10 +75,10 @@ pub fn save(
         .ok_or_else(|| unchanged("copy the lines above into `solutions:`"))?;
 
     // Windows PowerShell reads a file without a byte order mark in the local code page.
-    let (encoding, after_mark) = Encoding::split_mark(&bytes);
-    let mark = if after_mark.len() < bytes.len() { "\u{feff}" } else { "" };
+    let marked = Encoding::for_bom(&bytes).map(|(encoding, _)| encoding);
+    let mark = if marked.is_some() { "\u{feff}" } else { "" };
     write_shared(path, &format!("{mark}{text}"))?;
-    if encoding != Encoding::Utf8 {
+    if marked.is_some_and(|encoding| encoding != UTF_8) {
         writeln!(out, "{} was UTF-16 and is now UTF-8.", path.display())?;
     }
     writeln!(out, "Added to {}: {solved}.", path.display())?;

@@ -33,16 +33,3 @@ pub(crate) fn from_base64(text: &str) -> Result<String, Base64Error> {
     let bytes = STANDARD.decode(data).expect("whole groups of the alphabet decode");
     Ok(String::from_utf8_lossy(&bytes[..length]).into_owned())
 }
-
-/// Escapes all but the unreserved characters of RFC 3986.
-pub(crate) fn to_uri(text: &str) -> String {
-    let mut escaped = String::new();
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
-            escaped.push(char::from(byte));
-        } else {
-            escaped += &format!("%{byte:02X}");
-        }
-    }
-    escaped
-}

@@ -24,10 +24,7 @@ pub struct SecretValues {
 impl SecretValues {
     /// `files` are names with contents.
     pub fn in_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
-        let decoded = |content| match text::decode(content) {
-            Ok(text) => text,
-            Err(_) => String::from_utf8_lossy(content).into_owned(),
-        };
+        let decoded = |content| text::decode_lossy(content).into_owned();
         let files = Vec::from_iter(files.into_iter().map(|(name, bytes)| (name, decoded(bytes))));
 
         let mut blocks = Vec::new();

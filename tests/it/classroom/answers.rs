@@ -135,7 +135,7 @@ fn only_a_measured_cost_is_good_and_a_seat_in_an_exam_is_named() {
       "Well" "failed requests: 0 · recovered in 5s"
     "accent" "Could not inject it. They are in an exam or on call."
       "Examinee" ""
-    "muted" "No answer. They may be offline, or have an older podlab."
+    "muted" "No answer. They may be offline."
       "Late" ""
     "#);
 }

@@ -58,7 +58,7 @@ fn a_roster_gives_the_same_people_however_a_spreadsheet_has_saved_it() {
     for bytes in [
         ROSTER.as_bytes().to_vec(),
         format!("\u{feff}{of_canvas}").into_bytes(),
-        two_columns.chars().map(|sign| u8::try_from(sign).unwrap()).collect(),
+        two_columns.as_bytes().to_vec(),
         utf_16.encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ] {
         let folder = tempfile::tempdir().unwrap();
@@ -70,22 +70,6 @@ fn a_roster_gives_the_same_people_however_a_spreadsheet_has_saved_it() {
                 "Zoë Müller,Zoë,Müller,0012346,zoe@example.edu,",
             ]
         );
-    }
-}
-
-#[slow]
-#[test]
-fn rosters_in_big5_and_gbk_are_told_apart_by_their_captions_or_their_names() {
-    let cases: [(&[u8], &str); 4] = [
-        (b"Name\n\xa4\xfd\xa4p\xa9\xfa\n", "王小明,,,,,"),
-        (b"Name\n\xd5\xc5\xce\xb0\n", "张伟,,,,,"),
-        (b"\xa9m\xa6W\n\xa5q\xae\x7b\xa9\xfa\n", "司徒明,,,,,"),
-        (b"\xd0\xd5\xc3\xfb\n\xcb\xbe\xcd\xbd\xc3\xf7\n", "司徒明,,,,,"),
-    ];
-
-    for (bytes, person) in cases {
-        let folder = tempfile::tempdir().unwrap();
-        assert_eq!(people(&serve(folder.path(), bytes, &[])), [person]);
     }
 }
 
@@ -104,7 +88,7 @@ fn the_id_of_canvas_goes_back_into_its_own_column_and_its_test_student_is_nobody
 fn a_roster_that_could_be_misread_is_refused_with_its_row_and_begins_no_class() {
     let too_many: String = (0..=10_000).map(|number| format!("P {number}\n")).collect();
     let too_many = format!("Name\n{too_many}");
-    let cases: [(&[u8], &str); 12] = [
+    let cases: [(&[u8], &str); 15] = [
         (
             b"Name,Email\nAda,a@x\n\nBob,A@x\n",
             "row 4: the e-mail address \"A@x\" also appears in row 2",
@@ -115,9 +99,12 @@ fn a_roster_that_could_be_misread_is_refused_with_its_row_and_begins_no_class() 
         (b"Name,ID\n\"Ada,1\nBob,2\n", "row 2: a cell spans several lines"),
         (b"Name,ID\n,1\n", "row 2: it has no name"),
         (b"Name,Extra time\nAda,25\n", "row 2: invalid extra time \"25\""),
-        // Names in Shift JIS and in Windows-1251. Both are valid GBK too.
-        (b"Name\n\x8e\x52\x93\x63\x91\xbe\x98\x59\n", "an encoding that podlab does not"),
-        (b"Name\n\xc8\xe2\xe0\xed\n", "an encoding that podlab does not"),
+        // Names in Windows-1252, Big5, GBK, Shift JIS and Windows-1251.
+        (b"Name\nZo\xeb\n", "CSV UTF-8"),
+        (b"Name\n\xa4\xfd\xa4p\xa9\xfa\n", "CSV UTF-8"),
+        (b"Name\n\xd5\xc5\xce\xb0\n", "CSV UTF-8"),
+        (b"Name\n\x8e\x52\x93\x63\x91\xbe\x98\x59\n", "CSV UTF-8"),
+        (b"Name\n\xc8\xe2\xe0\xed\n", "CSV UTF-8"),
         (b"Ada,a@x\n", "no name column"),
         (b"PK\x03\x04", "this is a workbook"),
         (too_many.as_bytes(), "a roster is limited to 10000 people"),

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use podlab_engine::percent;
 use serde_json::{Value, json};
 
 use podlab_model::version::Version;
@@ -11,9 +11,6 @@ use podlab_printers::manifest;
 use crate::authorization::subresource_name;
 use crate::request::{Body, DeleteOptions, FieldValidation, Request, Subresource, Verb};
 use crate::{decode, registry};
-
-/// Source: Go's `url.QueryEscape`.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
 /// The name in the URL. An object is created by a request to its collection.
 pub(super) fn name(request: &Request) -> &str {
@@ -40,7 +37,7 @@ pub(super) fn uri(request: &Request) -> String {
 
     for (index, (key, value)) in parameters(request).0.into_iter().enumerate() {
         let mark = if index == 0 { '?' } else { '&' };
-        let value = utf8_percent_encode(&value, ESCAPED).to_string().replace("%20", "+");
+        let value = percent::encode_query(value.as_bytes());
         write!(uri, "{mark}{key}={value}").expect("a string takes all");
     }
     uri

@@ -3,6 +3,7 @@
 //! Source: `pkg/kubelet/kubelet.go`, `logServer`, which is Go's `http.FileServer`. **Not
 //! modelled:** queries of the journal.
 
+use podlab_engine::percent;
 use podlab_machine::Machine;
 use podlab_machine::fs::{Directory, Node, content, path};
 use podlab_machine::http::decode_path;
@@ -31,17 +32,9 @@ fn listing(folder: &Directory) -> String {
     );
     for (name, node) in folder.iter() {
         let slash = if matches!(node, Node::Directory(_)) { "/" } else { "" };
-        let target: String = name.bytes().map(in_url).collect();
-        let text = name.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        let target = percent::encode(name.as_bytes());
+        let text = html_escape::encode_text(name);
         page.push_str(&format!("<a href=\"{target}{slash}\">{text}{slash}</a>\n"));
     }
     page + "</pre>\n"
-}
-
-fn in_url(byte: u8) -> String {
-    if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) {
-        char::from(byte).to_string()
-    } else {
-        format!("%{byte:02X}")
-    }
 }

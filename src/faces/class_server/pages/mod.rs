@@ -32,7 +32,7 @@ fn escaped(text: &str) -> String {
     // HTML has no use for control characters, and `podlab grade -o html` may print the page to a
     // terminal.
     let text = text.replace(char::is_control, " ");
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(&text).into_owned()
 }
 
 fn page(language: Language, head: &str, class: &str, body: &str) -> String {

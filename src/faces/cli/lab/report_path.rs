@@ -66,9 +66,7 @@ fn files_at(input: &Path) -> Vec<(String, String)> {
     }
 
     let named = files.into_iter().map(|(content, path)| {
-        let text =
-            text::decode(&content).unwrap_or_else(|_| String::from_utf8_lossy(&content).into());
-        (path.display().to_string(), text)
+        (path.display().to_string(), text::decode_lossy(&content).into_owned())
     });
     named.collect()
 }

@@ -194,7 +194,7 @@ fn attributes(cell: &Cell) -> String {
 }
 
 pub(super) fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    html_escape::encode_text(text).into_owned()
 }
 
 pub(crate) fn colour(colour: Color) -> Option<String> {

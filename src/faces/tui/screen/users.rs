@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_app::action::Action;
-use podlab_app::pane::users::{administrators_context, quoted, subjects, verdict};
+use podlab_app::pane::users::{administrators_context, subjects, verdict};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::access::acting_as;
 use podlab_app::symbols::Meaning;
@@ -16,6 +16,7 @@ use podlab_model::Kind;
 use podlab_session::Cluster;
 use podlab_session::access::Permission;
 use podlab_session::access::kubeconfig::{ADMIN, AuthInfo};
+use podlab_session::quoted;
 
 use super::Screen;
 use super::ui_command::UiCommand;

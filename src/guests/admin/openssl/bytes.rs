@@ -96,7 +96,7 @@ pub(super) fn dgst(io: &mut Io<'_, '_, '_>, options: &Options<'_>) -> Result<i32
 
         let result = match &operation {
             Operation::Hash => digest.of(&bytes),
-            Operation::Hmac(key) => hmac(digest, key.as_bytes(), &bytes),
+            Operation::Hmac(key) => digest.hmac(key.as_bytes(), &bytes),
             Operation::Sign(key) => {
                 io.charge_for_key();
                 key.sign(digest, &bytes).ok_or_else(|| signing::unfit_digest(digest))?
@@ -173,15 +173,4 @@ fn digest_line(
     };
     let digits = if options.has("c") { text::with_colons(hash) } else { hex::encode(hash) };
     format!("{prefix}{name}({file})= {digits}\n")
-}
-
-/// Source: RFC 2104.
-fn hmac(digest: Digest, key: &[u8], message: &[u8]) -> Vec<u8> {
-    let block_size = if matches!(digest, Digest::Sha384 | Digest::Sha512) { 128 } else { 64 };
-    let mut key = if key.len() > block_size { digest.of(key) } else { key.to_vec() };
-    key.resize(block_size, 0);
-
-    let [inner, outer] =
-        [0x36, 0x5c].map(|pad| key.iter().map(|byte| byte ^ pad).collect::<Vec<u8>>());
-    digest.of(&[outer, digest.of(&[inner.as_slice(), message].concat())].concat())
 }

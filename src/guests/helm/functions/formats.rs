@@ -1,5 +1,6 @@
 //! YAML, JSON, TOML, encodings and digests.
 
+use data_encoding::BASE32;
 use podlab_engine::hex;
 use podlab_gotemplate::Parameter::{Any, String as Text};
 use podlab_gotemplate::limits::Limit;
@@ -30,7 +31,7 @@ pub(super) const FUNCTIONS: &[Function] = &[
     fixed("b64dec", &[Text], |c| {
         Ok(decoded(encoding::decode_base64(c.text(0).as_bytes()), "base64"))
     }),
-    fixed("b32enc", &[Text], |c| Ok(encode_base32(&text::to_bytes(c.text(0))).into())),
+    fixed("b32enc", &[Text], |c| Ok(BASE32.encode(&text::to_bytes(c.text(0))).into())),
     fixed("b32dec", &[Text], |c| Ok(decoded(decode_base32(c.text(0)), "base32"))),
     fixed("sha1sum", &[Text], |c| {
         Ok(hex::encode(&<sha1::Sha1 as sha1::Digest>::digest(text::to_bytes(c.text(0)))).into())
@@ -232,34 +233,13 @@ fn decoded(result: std::result::Result<Vec<u8>, usize>, encoding: &str) -> Value
     }
 }
 
-const BASE32: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-
-fn encode_base32(bytes: &[u8]) -> String {
-    let mut encoded = String::new();
-    for chunk in bytes.chunks(5) {
-        let bits = (0..5)
-            .fold(0, |bits, index| bits << 8 | u64::from(chunk.get(index).copied().unwrap_or(0)));
-        for index in 0..8 {
-            let is_padding = index * 5 >= chunk.len() * 8;
-            encoded.push(if is_padding {
-                '='
-            } else {
-                BASE32[(bits >> (35 - index * 5) & 31) as usize].into()
-            });
-        }
-    }
-    encoded
-}
-
+/// Go reports an invalid letter before a wrong length, and ignores the unused bits at the end.
 fn decode_base32(text: &str) -> std::result::Result<Vec<u8>, usize> {
-    let mut bytes = Vec::new();
-    let mut bits = 0_u32;
-    for (index, letter) in text.trim_end_matches('=').bytes().enumerate() {
-        bits = bits << 5 | BASE32.iter().position(|known| *known == letter).ok_or(index)? as u32;
-        let unread = (index + 1) * 5 - bytes.len() * 8;
-        if unread >= 8 {
-            bytes.push((bits >> (unread - 8)) as u8);
-        }
+    if let Some(place) = text.bytes().position(|byte| BASE32.interpret_byte(byte).is_invalid()) {
+        return Err(place);
     }
-    if text.len().is_multiple_of(8) { Ok(bytes) } else { Err(text.len() / 8 * 8) }
+    let mut lenient = BASE32.specification();
+    lenient.check_trailing_bits = false;
+    let encoding = lenient.encoding().expect("it is valid with the check");
+    encoding.decode(text.as_bytes()).map_err(|error| error.position)
 }

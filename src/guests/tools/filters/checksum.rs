@@ -7,7 +7,7 @@ use podlab_machine::guest::{
 };
 use podlab_model::limits::READ_BYTES;
 use sha1::{Digest as _, Sha1};
-use sha2::{Digest as _, Sha256, Sha512};
+use sha2::{Sha256, Sha512};
 
 use super::invocation::Invocation;
 use super::{Demand, Effect, Filter, Profile, print_line};

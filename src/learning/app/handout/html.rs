@@ -9,21 +9,9 @@ const UNWRAPPED_LENGTH_MAX: usize = 72;
 
 /// For the contents of an element, or of an attribute in double quotes.
 pub fn escaped(text: &str) -> String {
-    let mut html = String::new();
-    for letter in text.chars() {
-        match letter {
-            '&' => html += "&amp;",
-            '<' => html += "&lt;",
-            '>' => html += "&gt;",
-            '"' => html += "&quot;",
-            '\r' => {}
-            _ if letter.is_control() && !matches!(letter, '\n' | '\t') => {
-                html.push(char::REPLACEMENT_CHARACTER);
-            }
-            _ => html.push(letter),
-        }
-    }
-    html
+    let is_unprintable = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
+    let printable = text.replace('\r', "").replace(is_unprintable, "\u{fffd}");
+    html_escape::encode_double_quoted_attribute(&printable).into_owned()
 }
 
 /// A string of CSS, with its quotes.

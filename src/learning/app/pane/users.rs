@@ -52,14 +52,6 @@ pub fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
     found
 }
 
-/// A line is split into words as by a shell, so some names need quotes.
-pub fn quoted(name: &str) -> String {
-    if name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter)) {
-        return name.to_owned();
-    }
-    format!("'{}'", name.replace('\'', r"'\''"))
-}
-
 /// The authorizer and its reason. An RBAC reason is cut before its subject, which is the user.
 fn short_reason(opinion: &Opinion) -> String {
     let mode = opinion.mode.as_str();

@@ -45,9 +45,7 @@ impl Rules {
     /// Adds a file whose patterns begin in this folder. It overrides the earlier ones.
     pub fn add(&mut self, content: &[u8]) {
         // For git, a comment in another encoding is no error.
-        let text =
-            text::decode(content).unwrap_or_else(|_| String::from_utf8_lossy(content).into());
-        let text = self.folded(&text::with_line_feeds(&text));
+        let text = self.folded(&text::with_line_feeds(&text::decode_lossy(content)));
         let depth = self.folder.len();
         self.files.push(text.lines().filter_map(|line| Rule::parse(line, depth)).collect());
     }

@@ -4,7 +4,6 @@ use anyhow::{Result, bail, ensure};
 
 use podlab_classroom::roster::{ExtraTime, Person};
 
-use super::encoding::looks_misread;
 use super::header::{Field, Header};
 use super::sheet::Row;
 
@@ -17,7 +16,7 @@ const NAME_SUFFIXES: [&str; 6] = ["jr", "sr", "ii", "iii", "iv", "phd"];
 const BLANKS: [&str; 7] = ["-", "–", "—", "n/a", "#n/a", "null", "none"];
 
 /// `None` for a row that is no person.
-pub(super) fn person(header: &Header, row: &Row, is_windows_1252: bool) -> Result<Option<Person>> {
+pub(super) fn person(header: &Header, row: &Row) -> Result<Option<Person>> {
     let is_blank_or_rule = !row.cells.iter().any(|cell| cell.contains(char::is_alphanumeric));
     if is_blank_or_rule || header.is_repeated_by(row) {
         return Ok(None);
@@ -48,11 +47,6 @@ pub(super) fn person(header: &Header, row: &Row, is_windows_1252: bool) -> Resul
         return Ok(None);
     }
     ensure!(!person.name.is_empty(), "it has no name");
-    ensure!(
-        !is_windows_1252 || !looks_misread(&person.name),
-        "\"{}\" is in an encoding that podlab does not recognise; save the file as CSV (UTF-8)",
-        person.name
-    );
 
     if let Some(column) = header.column(Field::ExtraTime) {
         person.extra_time = extra_time(&cell(Field::ExtraTime)?, &header.captions[column])?;

@@ -87,11 +87,9 @@ impl Header {
 
         let Some((header, delimiter, number)) = best.filter(|(header, ..)| header.has_name())
         else {
-            let encoding =
-                if sheet.is_windows_1252() { ", and save the file as UTF-8" } else { "" };
             bail!(
                 "no name column was found; call it \"Name\", or use two columns, \"First name\" \
-                 and \"Last name\"{encoding}"
+                 and \"Last name\""
             );
         };
         for (_, column) in &header.columns {

@@ -2,7 +2,6 @@
 
 mod cells;
 pub(super) mod changes;
-mod encoding;
 mod header;
 mod sheet;
 pub(super) mod turnover;
@@ -52,7 +51,7 @@ pub(super) fn read(path: &Path) -> Result<RosterFile> {
     let mut problems = Vec::new();
     let mut seen = SortedMap::new();
     for row in &rows {
-        let checked = cells::person(&header, row, sheet.is_windows_1252()).and_then(|person| {
+        let checked = cells::person(&header, row).and_then(|person| {
             person.iter().try_for_each(|person| check_unique(person, row, &mut seen))?;
             Ok(person)
         });
@@ -79,9 +78,6 @@ pub(super) fn read(path: &Path) -> Result<RosterFile> {
         people.len()
     );
 
-    if let Some(encoding) = sheet.guessed {
-        warn(format!("{file} is not UTF-8 and was read as {}; check the names", encoding.name()));
-    }
     if !header.ignored.is_empty() {
         warn(format!("{file}: these columns are not used: {}", header.ignored.join(", ")));
     }

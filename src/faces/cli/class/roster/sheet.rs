@@ -2,15 +2,11 @@
 
 use anyhow::{Result, anyhow, bail};
 
-use podlab_model::text::{self, Encoding, NotText, Problem};
-
-use super::encoding;
+use podlab_model::text::{self, NotText};
 
 pub(super) struct Sheet {
     /// With line feeds.
     text: String,
-    /// `None` for Unicode.
-    pub guessed: Option<&'static encoding_rs::Encoding>,
 }
 
 pub(super) struct Row {
@@ -23,24 +19,17 @@ impl Sheet {
     pub(super) fn decode(file: &str, bytes: &[u8]) -> Result<Self> {
         // A ZIP archive, as .xlsx and .ods are, or the container of .xls.
         if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-            bail!("{file}: this is a workbook; in your spreadsheet, save it as CSV (UTF-8)");
+            bail!("{file}: this is a workbook; in your spreadsheet, save it as \"CSV UTF-8\"");
         }
 
-        let has_mark = Encoding::split_mark(bytes).1.len() < bytes.len();
-        let (text, guessed) = match text::decode(bytes) {
-            Ok(text) => (text, None),
-            Err(NotText { problem: Problem::NotUtf8(_) | Problem::CutShort, .. }) if !has_mark => {
-                let guessed = encoding::guess(bytes);
-                (guessed.decode_without_bom_handling(bytes).0.into_owned(), Some(guessed))
-            }
-            Err(error) => return Err(anyhow!("{file}:{error}")),
-        };
-        Ok(Self { text: text::with_line_feeds(&text), guessed })
-    }
-
-    /// Any bytes can be read as that, so the result may be nonsense.
-    pub(super) fn is_windows_1252(&self) -> bool {
-        self.guessed == Some(encoding_rs::WINDOWS_1252)
+        let text = text::decode(bytes).map_err(|NotText { place, problem, .. }| {
+            anyhow!(
+                "{file}:{}:{}: {problem}; in your spreadsheet, save it as \"CSV UTF-8\"",
+                place.line,
+                place.column
+            )
+        })?;
+        Ok(Self { text: text::with_line_feeds(&text) })
     }
 
     /// Whether it has the second row of an export of Canvas.

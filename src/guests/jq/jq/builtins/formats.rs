@@ -1,8 +1,9 @@
 //! `@csv`, `@base64` and the other formats.
 
-use crate::encoding::{Base64Error, from_base64, to_base64, to_uri};
+use crate::encoding::{Base64Error, from_base64, to_base64};
 use crate::jq::error::{Error, Outcome};
 use crate::json::Value;
+use podlab_engine::percent;
 
 /// Characters, and what is written for them.
 type Escapes = &'static [(char, &'static str)];
@@ -53,7 +54,7 @@ pub(super) fn format(input: Value, args: &[Value]) -> Outcome {
         ("json", _) => input.to_string(),
         ("text", _) => text(&input),
         ("html", _) => escape(&text(&input), HTML),
-        ("uri", _) => to_uri(&text(&input)),
+        ("uri", _) => percent::encode(text(&input).as_bytes()),
         ("base64", _) => to_base64(&text(&input)),
         ("base64d", _) => from_base64(&text(&input)).map_err(|error| {
             let complaint = match error {

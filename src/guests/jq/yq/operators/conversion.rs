@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use podlab_engine::percent;
 use podlab_machine::guest::format_time;
 
 use super::strings::substitutable;
 use super::traversal::text_of;
 use super::{Call, Result};
-use crate::encoding::{Base64Error, from_base64, to_base64, to_uri};
+use crate::encoding::{Base64Error, from_base64, to_base64};
 use crate::limits::check_bytes;
 use crate::yq::error::{Error, Outcome, fail, not_modelled};
 use crate::yq::evaluate::{Context, Evaluator};
@@ -126,7 +127,7 @@ pub(super) fn base64_decoded(it: &mut Evaluator<'_>, call: Call<'_>) -> Result {
 }
 
 pub(super) fn uri(it: &mut Evaluator<'_>, call: Call<'_>) -> Result {
-    give(it, call, &to_uri(&encodable(it.tree, call.node, "URI")?).replace("%20", "+"))
+    give(it, call, &percent::encode_query(encodable(it.tree, call.node, "URI")?.as_bytes()))
 }
 
 /// Quotes from the first character that needs it up to the next apostrophe.
@@ -215,7 +216,7 @@ fn expand(it: &mut Evaluator<'_>, reference: &str, options: &str) -> Outcome<Str
 fn file_text(it: &mut Evaluator<'_>, call: Call<'_>) -> Outcome<String> {
     let file = it.text(call.expr.right(), call.context)?;
     match it.host.read_file(&file) {
-        Ok(bytes) => Ok(String::from_utf8_lossy_owned(bytes)),
+        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
         Err(errno) => fail(format!("failed to load {file}: {}", file_error(&file, errno))),
     }
 }

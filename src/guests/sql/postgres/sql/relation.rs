@@ -121,26 +121,10 @@ pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, Sq
 /// The one column whose name is nearest, if it is near enough. Source: `updateFuzzyAttrMatchState`
 /// in `parse_relation.c`.
 fn closest_field<'f>(fields: &'f [Field], name: &str) -> Option<&'f Field> {
-    let distance = |field: &&Field| levenshtein(&field.name, name);
+    let distance = |field: &&Field| strsim::levenshtein(&field.name, name);
     let best = fields.iter().min_by_key(distance)?;
     let least = distance(&best);
     let is_near = least <= 3 && least * 2 <= name.chars().count();
     let is_only = fields.iter().filter(|field| distance(field) == least).count() == 1;
     (is_near && is_only).then_some(best)
-}
-
-/// Unlike `podlab_model::suggest::edit_distance`, this counts two swapped letters as two edits, as
-/// PostgreSQL does.
-fn levenshtein(one: &str, other: &str) -> usize {
-    let other: Vec<char> = other.chars().collect();
-    let mut row: Vec<usize> = (0..=other.len()).collect();
-    for (index, letter) in one.chars().enumerate() {
-        let mut before = std::mem::replace(&mut row[0], index + 1);
-        for (at, own) in other.iter().enumerate() {
-            let changed = before + usize::from(*own != letter);
-            before = row[at + 1];
-            row[at + 1] = changed.min(before + 1).min(row[at] + 1);
-        }
-    }
-    row[other.len()]
 }

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::net::IpAddr;
 
 use podlab_engine::SimDuration;
+use podlab_engine::percent;
 use podlab_machine::cri::Certificate;
 use podlab_machine::image::spec::parse_duration;
 use podlab_model::limits::TOOL_INPUT_BYTES;
@@ -216,7 +217,8 @@ impl Settings {
                 if !name.is_empty() {
                     data.extend(format!("{name}=").bytes());
                 }
-                url_encode(if is_from_file { bytes } else { value.as_bytes() }, data);
+                let plain = if is_from_file { bytes } else { value.as_bytes() };
+                data.extend(percent::encode_query(plain).bytes());
             }
             _ => data.extend_from_slice(bytes),
         }
@@ -326,14 +328,4 @@ fn parse_pin(text: &str) -> Option<Pin> {
     let (port, addresses) = rest.split_once(':')?;
     let address = addresses.split(',').next()?.trim_matches(['[', ']']).parse().ok()?;
     Some(Pin { host: host.to_owned(), port: port.parse().ok()?, address })
-}
-
-fn url_encode(bytes: &[u8], out: &mut Vec<u8>) {
-    for &byte in bytes {
-        match byte {
-            b' ' => out.push(b'+'),
-            _ if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) => out.push(byte),
-            _ => out.extend(format!("%{byte:02X}").bytes()),
-        }
-    }
 }
