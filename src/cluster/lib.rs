@@ -78,7 +78,6 @@ pub use spec::{ClusterSpec, Delays, DnsSpec, NetworkSpec, NodePool, SpecError};
 pub use state::Cluster;
 pub use users::{UserRole, UserSpec};
 
-pub use podlab_host::kubeadm::setup::bare::BareMachine;
-pub use podlab_host::problem::{ServiceCause, ServiceFailure, ServiceProblem};
+pub use podlab_host::problem::{ServiceCause, ServiceFailure};
 pub use podlab_host::systemd::Unit;
 pub use podlab_kubelet::KubeletConfiguration;

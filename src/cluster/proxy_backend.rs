@@ -61,7 +61,7 @@ fn verb_for_method(method: &str) -> &'static str {
 
 /// `[scheme:]name[:port]`.
 #[must_use]
-pub fn split_name_and_port(name: &str) -> (&str, &str) {
+pub(crate) fn split_name_and_port(name: &str) -> (&str, &str) {
     match name.split(':').collect::<Vec<_>>()[..] {
         [_, name, port] => (name, port),
         [name, port] => (name, port),

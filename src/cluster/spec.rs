@@ -23,7 +23,7 @@ use crate::internet::Download;
 pub use crate::node_pool::NodePool;
 use crate::profile::{self, Profile};
 use crate::users::UserSpec;
-pub use podlab_host::kubelet::parse_taint;
+pub(crate) use podlab_host::kubelet::parse_taint;
 
 /// The machines of a cluster and how it is set up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -277,7 +277,7 @@ impl ClusterSpec {
     }
 
     /// The pools of `nodes`, then the racks of the hall if it is valid.
-    pub fn pools(&self) -> impl Iterator<Item = NodePool> {
+    pub(crate) fn pools(&self) -> impl Iterator<Item = NodePool> {
         let hall = self.hall.iter().filter(|hall| hall.check(self.control_planes).is_ok());
         let pools = match self.profile {
             Some(profile) => profile.workers(&self.nodes),
@@ -304,14 +304,14 @@ impl ClusterSpec {
 
     /// `born` on the simulated clock.
     #[must_use]
-    pub fn start_time(&self) -> SimTime {
+    pub(crate) fn start_time(&self) -> SimTime {
         let born = self.born.as_deref().and_then(|text| text.parse().ok());
         born.map_or(SimTime::ZERO, time::sim_time)
     }
 
     /// `None` unless `etcd_quota` is a positive quantity.
     #[must_use]
-    pub fn etcd_quota_bytes(&self) -> Option<u64> {
+    pub(crate) fn etcd_quota_bytes(&self) -> Option<u64> {
         let quota = self.etcd_quota.parse::<Quantity>().ok()?;
         u64::try_from(quota.value()).ok().filter(|bytes| *bytes > 0)
     }

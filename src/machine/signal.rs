@@ -52,7 +52,7 @@ pub enum Signal {
 
 /// What a signal does to a process that neither handles nor ignores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DefaultAction {
+pub(crate) enum DefaultAction {
     /// Exit with 128 + the signal number.
     Terminate,
     Ignore,
@@ -120,7 +120,7 @@ impl Signal {
     }
 
     #[must_use]
-    pub fn default_action(self) -> DefaultAction {
+    pub(crate) fn default_action(self) -> DefaultAction {
         match self {
             Self::Chld | Self::Winch => DefaultAction::Ignore,
             Self::Cont => DefaultAction::Continue,

@@ -10,7 +10,7 @@ use std::net::Ipv4Addr;
 use podlab_engine::{CauseId, SimTime, SortedMap, SortedSet, Stream};
 use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store, Txn};
 use podlab_model::core::{Service, ServiceSpec};
-use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object};
 
 use super::field_errors::Errors;
 use super::port_range::PortRange;
@@ -55,20 +55,14 @@ impl AllocationChanges {
         txn.compare.extend(
             self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }),
         );
-        txn.success.extend(
-            self.ops(&holder.copy().expect("the holder is a Service").key(), holder.cause()),
-        );
+        txn.success.extend(self.ops(holder.cause()));
     }
 
-    pub(super) fn ops(
-        &self,
-        holder: &ObjectKey,
-        cause: CauseId,
-    ) -> impl Iterator<Item = Op<Stored>> {
+    pub(super) fn ops(&self, cause: CauseId) -> impl Iterator<Item = Op<Stored>> {
         let puts = self.allocated.iter().map(move |key| {
             let record = match self.objects.get(key) {
                 Some(object) => Record::Object(object.clone()),
-                None => Record::Allocation(holder.clone()),
+                None => Record::Allocation,
             };
             Op::Put { key: key.clone(), value: Stored::new(record, cause), lease: None }
         });

@@ -2,13 +2,8 @@
 //!
 //! Source: `apiserver/pkg/server/healthz/healthz.go`, `storage/storagebackend/factory/etcd3.go`.
 
-use podlab_engine::{SimDuration, SimTime};
-
 use super::authorization::Mode;
 use super::server::ApiServer;
-
-/// How long etcd may take to answer the check. Source: `--etcd-healthcheck-timeout`.
-pub const ETCD_TIMEOUT: SimDuration = SimDuration::from_secs(2);
 
 const RBAC_CHECK: &str = "poststarthook/rbac/bootstrap-roles";
 /// The checks that pass once the server has started, as v1.36.2 lists them. Here they all pass at
@@ -124,10 +119,4 @@ impl ApiServer {
         let names = START_CHECKS.into_iter().filter(move |name| has_rbac || *name != RBAC_CHECK);
         names.map(|name| Check { name, passed: self.is_ready() })
     }
-}
-
-/// Whether an etcd health check has timed out.
-#[must_use]
-pub fn is_overdue(started: SimTime, now: SimTime) -> bool {
-    now.since(started) >= ETCD_TIMEOUT
 }

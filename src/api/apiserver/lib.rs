@@ -66,7 +66,6 @@ pub use authorization::{DEFAULT_MODES, Mode};
 pub use bootstrap::bootstrap_objects;
 pub use effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 pub use health::{Check, Health};
-pub use managed_fields::Ownership;
 pub use options::ServerOptions;
 pub use registry::static_pod;
 pub use registry::warnings::unread::UnreadField;
@@ -79,7 +78,7 @@ pub use server::ApiServer;
 pub use standalone::Standalone;
 pub use status::{Details, FieldCause, Reason, Status};
 pub use stored::{Record, Stored};
-pub use write_options::WriteOptions;
+pub(crate) use write_options::WriteOptions;
 
 #[cfg(test)]
 mod tests;

@@ -271,17 +271,6 @@ pub enum VersionMatch {
     NotOlderThan,
 }
 
-impl VersionMatch {
-    /// The query parameter value.
-    #[must_use]
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Exact => "Exact",
-            Self::NotOlderThan => "NotOlderThan",
-        }
-    }
-}
-
 /// The `fieldValidation` parameter: how unknown fields are handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FieldValidation {

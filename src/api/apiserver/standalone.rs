@@ -66,7 +66,7 @@ impl Standalone {
     }
 
     /// Creates the `default` ServiceAccount in a namespace, as the controller would.
-    pub fn add_account(&mut self, namespace: &str) {
+    pub(crate) fn add_account(&mut self, namespace: &str) {
         let mut account = podlab_model::core::ServiceAccount::default();
         account.metadata.name = Some("default".into());
         account.metadata.namespace = Some(namespace.into());
@@ -150,7 +150,8 @@ impl Standalone {
     }
 
     /// The lines of the audit log since the last call.
-    pub fn take_audit_lines(&mut self) -> String {
+    #[cfg(test)]
+    pub(crate) fn take_audit_lines(&mut self) -> String {
         self.server.take_audit_lines(self.now)
     }
 

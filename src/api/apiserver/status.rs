@@ -89,7 +89,7 @@ pub enum Reason {
 impl Reason {
     /// Returns `Unknown` for an unrecognised name.
     #[must_use]
-    pub fn from_name(name: &str) -> Self {
+    pub(crate) fn from_name(name: &str) -> Self {
         let all = [
             Self::BadRequest,
             Self::Unauthorized,
@@ -188,14 +188,14 @@ impl Status {
 
     /// 409: `pods "web" already exists`.
     #[must_use]
-    pub fn already_exists(kind: Kind, name: &str) -> Self {
+    pub(crate) fn already_exists(kind: Kind, name: &str) -> Self {
         let message = format!("{} \"{name}\" already exists", kind.group_resource());
         Self::new(409, Reason::AlreadyExists, message).with_details(kind, name)
     }
 
     /// 409: `Operation cannot be fulfilled on pods "web": …`.
     #[must_use]
-    pub fn conflict(kind: Kind, name: &str, detail: &str) -> Self {
+    pub(crate) fn conflict(kind: Kind, name: &str, detail: &str) -> Self {
         let message = format!(
             "Operation cannot be fulfilled on {} \"{name}\": {detail}",
             kind.group_resource()
@@ -205,7 +205,7 @@ impl Status {
 
     /// 409 after a stale resourceVersion.
     #[must_use]
-    pub fn modified(key: &ObjectKey) -> Self {
+    pub(crate) fn modified(key: &ObjectKey) -> Self {
         let detail = "the object has been modified; please apply your changes to the latest \
             version and try again";
         Self::conflict(key.kind, &key.name, detail)
@@ -226,7 +226,12 @@ impl Status {
     /// 403 about something that need not be an object: `users "bob" is forbidden: …`; without a
     /// resource, `forbidden: …`.
     #[must_use]
-    pub fn forbidden_resource(group: &str, resource: &str, name: &str, detail: &str) -> Self {
+    pub(crate) fn forbidden_resource(
+        group: &str,
+        resource: &str,
+        name: &str,
+        detail: &str,
+    ) -> Self {
         let dot = if group.is_empty() { "" } else { "." };
         let message = match (resource, name) {
             ("", _) => format!("forbidden: {detail}"),

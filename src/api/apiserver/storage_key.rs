@@ -7,10 +7,10 @@ use podlab_model::Kind;
 
 /// A podlab-specific key that records the most recent deletion (see
 /// [`Record::Deletion`](super::stored::Record)).
-pub const LAST_DELETION: &str = "/podlab/last-deletion";
+pub(crate) const LAST_DELETION: &str = "/podlab/last-deletion";
 
 #[must_use]
-pub fn prefix(kind: Kind) -> &'static str {
+pub(crate) fn prefix(kind: Kind) -> &'static str {
     kind.info().storage
 }
 
@@ -44,12 +44,12 @@ pub fn range(kind: Kind, namespace: &str) -> KeyRange {
 
 /// The allocation key of a cluster IP.
 #[must_use]
-pub fn cluster_ip(address: &str) -> Key {
+pub(crate) fn cluster_ip(address: &str) -> Key {
     format!("/registry/ipaddresses/{address}").into()
 }
 
 /// The allocation key of a node port.
 #[must_use]
-pub fn node_port(port: i32) -> Key {
+pub(crate) fn node_port(port: i32) -> Key {
     format!("/registry/ranges/servicenodeports/{port}").into()
 }

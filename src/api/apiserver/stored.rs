@@ -29,8 +29,8 @@ pub struct Stored(Arc<Inner>);
 #[derive(Clone, Debug, PartialEq)]
 pub enum Record {
     Object(Object),
-    /// An allocated node port, with the Service that holds it.
-    Allocation(ObjectKey),
+    /// An allocated node port.
+    Allocation,
     /// The most recently deleted object. An etcd delete has no value to carry its cause, so podlab
     /// writes this record in the same transaction.
     Deletion(ObjectKey),
@@ -49,7 +49,7 @@ struct Inner {
 #[derive(Debug)]
 enum Content {
     Object(ObjectCell),
-    Allocation(Box<ObjectKey>),
+    Allocation,
     Deletion(Box<ObjectKey>),
     /// Written by another client of etcd; only its size is known.
     Opaque,
@@ -63,7 +63,7 @@ impl Stored {
     }
 
     #[must_use]
-    pub fn with_ownership(record: Record, cause: CauseId, ownership: Ownership) -> Self {
+    pub(crate) fn with_ownership(record: Record, cause: CauseId, ownership: Ownership) -> Self {
         let (size, held_bytes) = match &record {
             Record::Object(object) => {
                 let data = data_size(object);
@@ -74,7 +74,7 @@ impl Stored {
 
         let content = match record {
             Record::Object(object) => Content::Object(ObjectCell::new(object)),
-            Record::Allocation(holder) => Content::Allocation(Box::new(holder)),
+            Record::Allocation => Content::Allocation,
             Record::Deletion(key) => Content::Deletion(Box::new(key)),
         };
         Self(Arc::new(Inner { content, cause, ownership, size, held_bytes, encryption_key: None }))
@@ -126,22 +126,13 @@ impl Stored {
     }
 
     #[must_use]
-    pub fn ownership(&self) -> &Ownership {
+    pub(crate) fn ownership(&self) -> &Ownership {
         &self.0.ownership
-    }
-
-    /// The Service that holds a node port; `None` for everything else.
-    #[must_use]
-    pub fn holder(&self) -> Option<&ObjectKey> {
-        match &self.0.content {
-            Content::Allocation(holder) => Some(holder),
-            _ => None,
-        }
     }
 
     /// The deleted object, if this is a deletion record.
     #[must_use]
-    pub fn deleted(&self) -> Option<&ObjectKey> {
+    pub(crate) fn deleted(&self) -> Option<&ObjectKey> {
         match &self.0.content {
             Content::Deletion(key) => Some(key),
             _ => None,
@@ -155,7 +146,7 @@ impl Stored {
 
     /// The object with `revision` as its resourceVersion; `None` when it holds something else.
     #[must_use]
-    pub fn object_at(&self, revision: Revision) -> Option<Object> {
+    pub(crate) fn object_at(&self, revision: Revision) -> Option<Object> {
         Some(self.cell()?.at(revision))
     }
 
@@ -167,7 +158,10 @@ impl Stored {
 
     /// Like `read`, optionally with `metadata.managedFields`.
     #[must_use]
-    pub fn read_for_response(entry: &KeyValue<Self>, managed_fields: bool) -> Option<Object> {
+    pub(crate) fn read_for_response(
+        entry: &KeyValue<Self>,
+        managed_fields: bool,
+    ) -> Option<Object> {
         let object = Self::read(entry)?;
         Some(if managed_fields {
             entry.value.ownership().with_managed_fields(object)

@@ -16,7 +16,7 @@ const POLICIES: [&str; 4] = ["Foreground", "Background", "Orphan", "nil"];
 
 /// The raw option values.
 #[derive(Clone, Debug, Default)]
-pub struct WriteOptions<'a> {
+pub(crate) struct WriteOptions<'a> {
     pub field_manager: &'a str,
     /// Every `dryRun`.
     pub dry_run: Vec<&'a str>,
@@ -31,7 +31,7 @@ impl WriteOptions<'_> {
     ///
     /// # Errors
     /// 422 about `CreateOptions`, `UpdateOptions`, `PatchOptions` or `DeleteOptions`.
-    pub fn check(&self, verb: Verb) -> Result<(), Box<Status>> {
+    pub(crate) fn check(&self, verb: Verb) -> Result<(), Box<Status>> {
         let mut errors = Errors::default();
         let name = match verb {
             Verb::Create => "CreateOptions",

@@ -69,9 +69,9 @@ impl Timer {
     /// An informer tries again. The number is the informer's.
     pub const INFORMER: u16 = u16::MAX;
     /// A delayed key of a work queue becomes ready. The number is the controller's.
-    pub const QUEUE: u16 = u16::MAX - 1;
+    pub(crate) const QUEUE: u16 = u16::MAX - 1;
     /// Leader election: the leader renews its lease, a candidate tries to get it.
-    pub const LEASE: u16 = u16::MAX - 2;
+    pub(crate) const LEASE: u16 = u16::MAX - 2;
 
     #[must_use]
     pub const fn new(purpose: u16, number: u64) -> Self {
@@ -186,7 +186,7 @@ impl Ctx<'_> {
         request.named(object.shared_name()).body(Body::Object(object))
     }
 
-    pub fn cancel(&mut self, id: CallId) {
+    pub(crate) fn cancel(&mut self, id: CallId) {
         self.emit(Effect::Cancel(id));
     }
 

@@ -3,7 +3,7 @@
 
 use podlab_engine::SimDuration;
 
-use super::component::{Ctx, EffectBuffer};
+use super::component::EffectBuffer;
 use super::tuning::{Delay, EventFilter, Tuning};
 
 static FAST_START: Tuning = Tuning {
@@ -26,13 +26,5 @@ impl EffectBuffer {
     /// Gives the component the tuning of a fast start, or the real one.
     pub fn set_fast_start(&mut self, is_on: bool) {
         self.tuning = if is_on { &FAST_START } else { &Tuning::REAL };
-    }
-}
-
-impl Ctx<'_> {
-    /// Whether the cluster is in a fast start. Components read [`Ctx::tuning`] instead.
-    #[must_use]
-    pub fn is_fast_start(&self) -> bool {
-        *self.tuning() == FAST_START
     }
 }

@@ -124,16 +124,6 @@ impl Runner {
         (&mut *self.controller as &mut dyn Any).downcast_mut()
     }
 
-    /// How many keys are ready or in progress.
-    #[must_use]
-    pub fn depth(&self) -> usize {
-        self.queue.len()
-    }
-
-    pub fn working_on(&self) -> impl Iterator<Item = &ObjectKey> {
-        self.running.keys()
-    }
-
     /// The keys that have failed since their last success, and how often.
     pub fn failing(&self) -> impl Iterator<Item = (&ObjectKey, u32)> {
         self.queue.failing()
@@ -143,12 +133,6 @@ impl Runner {
     #[must_use]
     pub fn rejection(&self, key: &ObjectKey) -> Option<&Rejection> {
         self.rejections.get(key).map(|rejection| &**rejection)
-    }
-
-    /// The key that was reconciled last, and when.
-    #[must_use]
-    pub fn last(&self) -> Option<(&ObjectKey, SimTime)> {
-        self.last.as_ref().map(|(key, at)| (key, *at))
     }
 
     /// Starts the periodic check, once the process is the leader.

@@ -51,7 +51,7 @@ impl Store {
         self.replace(slot, Some(object))
     }
 
-    pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Object> {
+    pub(crate) fn remove(&mut self, namespace: &str, name: &str) -> Option<Object> {
         let slots = &self.slots;
         let slot = self
             .names
@@ -82,11 +82,11 @@ impl Store {
     }
 
     /// The objects whose controller has this UID.
-    pub fn controlled_by(&self, uid: &str) -> impl Iterator<Item = &Object> {
+    pub(crate) fn controlled_by(&self, uid: &str) -> impl Iterator<Item = &Object> {
         self.indexed(&self.by_owner, uid)
     }
 
-    pub fn on_node(&self, node: &str) -> impl Iterator<Item = &Object> {
+    pub(crate) fn on_node(&self, node: &str) -> impl Iterator<Item = &Object> {
         self.indexed(&self.by_node, node)
     }
 

@@ -42,7 +42,7 @@ pub enum EventFilter {
 
 impl EventFilter {
     #[must_use]
-    pub fn passes(self, event_type: EventType) -> bool {
+    pub(crate) fn passes(self, event_type: EventType) -> bool {
         self == Self::All || event_type == EventType::Warning
     }
 }
@@ -69,7 +69,7 @@ pub struct Tuning {
 
 impl Tuning {
     /// Everything as in Kubernetes.
-    pub const REAL: Self = Self {
+    pub(crate) const REAL: Self = Self {
         events: EventFilter::All,
         scheduling_cycle: Delay::Real,
         relist: Delay::Real,

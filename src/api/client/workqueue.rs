@@ -38,7 +38,7 @@ impl Default for WorkQueue {
 impl WorkQueue {
     /// A queue with this first and longest back-off.
     #[must_use]
-    pub fn with_backoff(initial: SimDuration, max: SimDuration) -> Self {
+    pub(crate) fn with_backoff(initial: SimDuration, max: SimDuration) -> Self {
         Self {
             backoff_initial: initial,
             backoff_max: max,
@@ -54,7 +54,7 @@ impl WorkQueue {
 
     /// Adds a key. One that is queued already is not added again; one that is being processed is
     /// queued when that is done.
-    pub fn add(&mut self, key: ObjectKey, cause: CauseId) {
+    pub(crate) fn add(&mut self, key: ObjectKey, cause: CauseId) {
         let waits = self.dirty.insert(key.clone(), cause).is_some();
         if !waits && !self.processing.contains(&key) {
             self.ready.push_back(key);
@@ -64,7 +64,7 @@ impl WorkQueue {
     /// Adds a key after `delay`, unless it is due earlier already. Returns when to call
     /// [`release`](Self::release).
     /// Source: `delaying_queue.go`, `insert`.
-    pub fn add_after(
+    pub(crate) fn add_after(
         &mut self,
         key: ObjectKey,
         cause: CauseId,
@@ -87,7 +87,12 @@ impl WorkQueue {
     }
 
     /// Adds a key that failed after its back-off.
-    pub fn add_rate_limited(&mut self, key: ObjectKey, cause: CauseId, now: SimTime) -> SimTime {
+    pub(crate) fn add_rate_limited(
+        &mut self,
+        key: ObjectKey,
+        cause: CauseId,
+        now: SimTime,
+    ) -> SimTime {
         let failures = self.failures.entry(key.clone()).or_default();
         let delay = (self.backoff_initial * (1_u64 << (*failures).min(20))).min(self.backoff_max);
         *failures += 1;
@@ -95,7 +100,7 @@ impl WorkQueue {
     }
 
     /// Resets the back-off of a key.
-    pub fn forget(&mut self, key: &ObjectKey) {
+    pub(crate) fn forget(&mut self, key: &ObjectKey) {
         self.failures.remove(key);
     }
 
@@ -106,13 +111,13 @@ impl WorkQueue {
     }
 
     /// The keys that have failed since their last success, and how often.
-    pub fn failing(&self) -> impl Iterator<Item = (&ObjectKey, u32)> {
+    pub(crate) fn failing(&self) -> impl Iterator<Item = (&ObjectKey, u32)> {
         self.failures.iter().map(|(key, failures)| (key, *failures))
     }
 
     /// When the next delayed key becomes ready.
     #[must_use]
-    pub fn next_release(&self) -> Option<SimTime> {
+    pub(crate) fn next_release(&self) -> Option<SimTime> {
         self.delayed.first_key_value().map(|((at, _), _)| *at)
     }
 
@@ -136,7 +141,7 @@ impl WorkQueue {
     }
 
     /// Processing of a key has ended.
-    pub fn done(&mut self, key: &ObjectKey) {
+    pub(crate) fn done(&mut self, key: &ObjectKey) {
         let was_processed = self.processing.remove(key);
         debug_assert!(was_processed, "{key} is done, but was not being processed");
 
@@ -148,7 +153,7 @@ impl WorkQueue {
 
     /// Whether any key is ready or delayed.
     #[must_use]
-    pub fn has_waiting(&self) -> bool {
+    pub(crate) fn has_waiting(&self) -> bool {
         !self.ready.is_empty() || !self.delayed.is_empty()
     }
 

@@ -30,7 +30,7 @@ pub mod store;
 
 pub use effect::{AdminResponse, Effect, RequestId};
 pub use error::EtcdError;
-pub use member::{Health, Member, Message, Status, request_timeout};
+pub use member::{Health, Member, Message, Status};
 pub use member_id::MemberId;
 pub use raft::{Change, Configuration, Role, Settings, Term};
 pub use store::{

@@ -86,7 +86,7 @@ static ANY: CustomInfo = CustomInfo {
 
 impl CustomKind {
     /// Placeholder for when only the Rust type is known; no object has this kind.
-    pub const ANY: Self = Self(&ANY);
+    pub(crate) const ANY: Self = Self(&ANY);
 
     #[must_use]
     pub fn definition(self) -> &'static CustomInfo {
@@ -187,7 +187,7 @@ pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
 
 /// Like [`kinds_of`], given only the spec.
 #[must_use]
-pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
+pub(crate) fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
     // Going through a `Value` reuses the code that writes every other CRD.
     let content = serde_json::to_value(spec).expect("a spec is plain data").to_string();
     let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);

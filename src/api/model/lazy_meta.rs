@@ -102,7 +102,7 @@ impl LazyMeta {
 
     /// Whether it holds both forms. A clone holds one.
     #[must_use]
-    pub fn is_expanded(&self) -> bool {
+    pub(crate) fn is_expanded(&self) -> bool {
         self.compact.is_some() && self.full.get().is_some()
     }
 
@@ -125,7 +125,7 @@ impl LazyMeta {
 
     /// The API's type, without keeping it.
     #[must_use]
-    pub fn to_api(&self) -> Cow<'_, ObjectMeta> {
+    pub(crate) fn to_api(&self) -> Cow<'_, ObjectMeta> {
         match &self.compact {
             Some(compact) if self.full.get().is_none() => Cow::Owned(compact.expand()),
             _ => Cow::Borrowed(self.expanded()),
@@ -133,7 +133,7 @@ impl LazyMeta {
     }
 
     /// Sets `resourceVersion`, and keeps the compact form.
-    pub fn set_revision(&mut self, revision: u64) {
+    pub(crate) fn set_revision(&mut self, revision: u64) {
         match &mut self.compact {
             Some(compact) if revision != 0 => {
                 compact.revision = NonZeroU64::new(revision);

@@ -110,7 +110,7 @@ impl Limit {
 
     /// What it counts.
     #[must_use]
-    pub fn subject(self) -> &'static str {
+    pub(crate) fn subject(self) -> &'static str {
         match self {
             Self::Pods => "Pods",
             Self::Events => "Events",

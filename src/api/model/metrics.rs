@@ -18,7 +18,7 @@ use super::metav1::ObjectMeta;
 use super::{CustomObject, Kind, Meta, Object, Quantity, Resource, time};
 
 pub const GROUP: &str = "metrics.k8s.io";
-pub const VERSION: &str = "v1beta1";
+pub(crate) const VERSION: &str = "v1beta1";
 /// The APIService by which the group is served.
 pub const API_SERVICE: &str = "v1beta1.metrics.k8s.io";
 

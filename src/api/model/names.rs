@@ -14,7 +14,7 @@ pub const LABEL_LENGTH_MAX: usize = 63;
 /// Longest DNS subdomain (RFC 1123), in bytes.
 pub const SUBDOMAIN_LENGTH_MAX: usize = 253;
 /// Longest name of a port (RFC 6335), in bytes.
-pub const PORT_NAME_LENGTH_MAX: usize = 15;
+pub(crate) const PORT_NAME_LENGTH_MAX: usize = 15;
 
 /// Names of Namespaces, containers, volumes: a DNS label of RFC 1123.
 #[must_use]

@@ -13,10 +13,10 @@ use super::Quantity;
 
 /// The CPU request, in millicores, that node scoring assumes for a container without one. Source:
 /// `pkg/scheduler/util/pod_resources.go`, `DefaultMilliCPURequest`.
-pub const DEFAULT_MILLI_CPU: i64 = 100;
+pub(crate) const DEFAULT_MILLI_CPU: i64 = 100;
 /// The memory request, in bytes, that node scoring assumes for a container without one. Source:
 /// `pkg/scheduler/util/pod_resources.go`, `DefaultMemoryRequest`.
-pub const DEFAULT_MEMORY: i64 = 200 * 1024 * 1024;
+pub(crate) const DEFAULT_MEMORY: i64 = 200 * 1024 * 1024;
 
 type ResourceList = BTreeMap<String, WireQuantity>;
 

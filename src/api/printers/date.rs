@@ -10,7 +10,7 @@ const RFC1123: &str = "%a, %d %b %Y %H:%M:%S +0000";
 
 /// An instant as describe prints it (Go's `RFC1123Z`): `Mon, 23 Nov 2026 04:27:46 +0000`.
 #[must_use]
-pub fn rfc1123(at: Option<&Time>) -> String {
+pub(crate) fn rfc1123(at: Option<&Time>) -> String {
     match at {
         Some(at) => at.0.strftime(RFC1123).to_string(),
         // Go's zero time, which upstream prints for a timestamp that was never set.
@@ -20,7 +20,7 @@ pub fn rfc1123(at: Option<&Time>) -> String {
 
 /// [`rfc1123`] for a `MicroTime`.
 #[must_use]
-pub fn rfc1123_micro(at: &MicroTime) -> String {
+pub(crate) fn rfc1123_micro(at: &MicroTime) -> String {
     at.0.strftime(RFC1123).to_string()
 }
 
@@ -32,7 +32,7 @@ pub fn since(at: Option<&Time>, now: SimTime) -> String {
 
 /// [`since`] for a `MicroTime`.
 #[must_use]
-pub fn since_micro(at: Option<&MicroTime>, now: SimTime) -> String {
+pub(crate) fn since_micro(at: Option<&MicroTime>, now: SimTime) -> String {
     at.map_or_else(|| UNKNOWN.into(), |at| human_since(at.0, now))
 }
 

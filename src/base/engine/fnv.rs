@@ -4,7 +4,7 @@
 //! Source: Go's `hash/fnv`.
 
 /// What a 32-bit hash starts from.
-pub const BASIS_32: u32 = 0x811c_9dc5;
+pub(crate) const BASIS_32: u32 = 0x811c_9dc5;
 /// What a 64-bit hash starts from.
 pub const BASIS_64: u64 = 0xcbf2_9ce4_8422_2325;
 

@@ -56,16 +56,6 @@ impl<K, V> VecMap<K, V> {
         self.0.into_iter().map(|(_, value)| value)
     }
 
-    #[must_use]
-    pub fn first_key_value(&self) -> Option<(&K, &V)> {
-        self.0.first().map(pair)
-    }
-
-    #[must_use]
-    pub fn last_key_value(&self) -> Option<(&K, &V)> {
-        self.0.last().map(pair)
-    }
-
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
@@ -228,7 +218,6 @@ mod tests {
                 _ => assert_eq!(map.insert(key, turn), model.insert(key, turn)),
             }
             assert!(map.iter().eq(model.iter()));
-            assert_eq!(map.first_key_value(), model.first_key_value());
         }
     }
 }

@@ -3,17 +3,17 @@
 use std::fmt;
 
 /// Actions, commands and iterations.
-pub const STEPS: usize = 5_000_000;
+pub(crate) const STEPS: usize = 5_000_000;
 /// Nested blocks, parentheses and calls of templates.
-pub const DEPTH: usize = 300;
+pub(crate) const DEPTH: usize = 300;
 /// Variables in one scope.
-pub const VARIABLES: usize = 10_000;
+pub(crate) const VARIABLES: usize = 10_000;
 /// Nested lists and maps in a value that is printed, compared or copied.
-pub const VALUE_DEPTH: usize = 200;
+pub(crate) const VALUE_DEPTH: usize = 200;
 /// One text, and the output of one template.
 pub const TEXT_BYTES: usize = 16 << 20;
 /// All texts, lists and maps that functions read and make, together.
-pub const WORK_BYTES: usize = 512 << 20;
+pub(crate) const WORK_BYTES: usize = 512 << 20;
 /// What an item of a list or map counts towards [`WORK_BYTES`].
 pub const ITEM_BYTES: usize = 32;
 

@@ -6,7 +6,7 @@ use jiff::tz::Offset;
 
 use crate::der::{self, Reader};
 use crate::digest::Digest;
-use crate::extension::{self, Extension, ExtensionValue, GeneralName};
+use crate::extension::{self, Extension, ExtensionValue};
 use crate::key::{PrivateKey, PublicKey};
 use crate::name::Name;
 use crate::signed::{self, Signed};
@@ -88,11 +88,6 @@ impl Fields {
     #[must_use]
     pub fn extension(&self, oid: &[u8]) -> Option<&ExtensionValue> {
         extension::find(&self.extensions, oid)
-    }
-
-    #[must_use]
-    pub fn alternative_names(&self) -> &[GeneralName] {
-        extension::alternative_names(&self.extensions)
     }
 
     #[must_use]

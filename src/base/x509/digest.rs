@@ -76,7 +76,7 @@ impl Digest {
 
     /// The same for ECDSA, which has none for MD5. Source: RFC 3279, 2.2.3; RFC 5758, 3.2.
     #[must_use]
-    pub fn with_ecdsa(self) -> Option<&'static [u8]> {
+    pub(crate) fn with_ecdsa(self) -> Option<&'static [u8]> {
         match self {
             Self::Md5 => None,
             Self::Sha1 => Some(b"\x2a\x86\x48\xce\x3d\x04\x01"),

@@ -2,15 +2,15 @@
 
 // Parts of names. Source: RFC 5280, appendix A.
 pub const COMMON_NAME: &[u8] = b"\x55\x04\x03";
-pub const SERIAL_NUMBER: &[u8] = b"\x55\x04\x05";
+pub(crate) const SERIAL_NUMBER: &[u8] = b"\x55\x04\x05";
 pub const COUNTRY: &[u8] = b"\x55\x04\x06";
 pub const ORGANIZATION: &[u8] = b"\x55\x04\x0a";
-pub const EMAIL_ADDRESS: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x01";
-pub const DOMAIN_COMPONENT: &[u8] = b"\x09\x92\x26\x89\x93\xf2\x2c\x64\x01\x19";
+pub(crate) const EMAIL_ADDRESS: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x01";
+pub(crate) const DOMAIN_COMPONENT: &[u8] = b"\x09\x92\x26\x89\x93\xf2\x2c\x64\x01\x19";
 
 // Attributes of requests. Source: RFC 2985, 5.4.
-pub const UNSTRUCTURED_NAME: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x02";
-pub const CHALLENGE_PASSWORD: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x07";
+pub(crate) const UNSTRUCTURED_NAME: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x02";
+pub(crate) const CHALLENGE_PASSWORD: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x07";
 pub(crate) const EXTENSION_REQUEST: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x0e";
 
 // Extensions. Source: RFC 5280, 4.2.1.

@@ -33,7 +33,7 @@ pub struct PrivateKey {
 impl PublicKey {
     /// Reads an uncompressed point.
     #[must_use]
-    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+    pub(crate) fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let (x, y) = bytes.strip_prefix(&[UNCOMPRESSED])?.split_at_checked(NUMBER_BYTES)?;
         (y.len() == NUMBER_BYTES).then(|| Self([x, y].map(BigUint::from_bytes_be)))
     }
@@ -46,7 +46,7 @@ impl PublicKey {
 
     /// Whether the numbers r and s are this key's signature of the message.
     #[must_use]
-    pub fn verify(&self, digest: Digest, message: &[u8], signature: [&[u8]; 2]) -> bool {
+    pub(crate) fn verify(&self, digest: Digest, message: &[u8], signature: [&[u8]; 2]) -> bool {
         let order = constant(ORDER);
         let [r, s] = signature.map(BigUint::from_bytes_be);
         if r.bits() == 0 || r >= order || s >= order {

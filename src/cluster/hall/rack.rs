@@ -126,7 +126,7 @@ pub enum ServerState {
 
 impl ServerState {
     #[must_use]
-    pub fn is_on(self) -> bool {
+    pub(crate) fn is_on(self) -> bool {
         self.is_up() || self == Self::NoNetwork
     }
 

@@ -110,7 +110,7 @@ impl Default for RepairSpec {
 
 impl HallSpec {
     #[must_use]
-    pub fn server_count(&self) -> u64 {
+    pub(crate) fn server_count(&self) -> u64 {
         (u64::from(self.rows) * u64::from(self.racks_per_row))
             .saturating_mul(self.servers_per_rack.into())
     }

@@ -21,7 +21,7 @@ use crate::workstation::HOME;
 
 /// A kubeconfig on the workstation for the scripts of scenarios. It is the administrator's,
 /// whatever becomes of `~/.kube/config`, and its certificate does not age.
-pub const ADMIN_KUBECONFIG: &str = "/etc/podlab/admin.conf";
+pub(crate) const ADMIN_KUBECONFIG: &str = "/etc/podlab/admin.conf";
 
 const LEARNERS: &str = "/root/.kube/config";
 /// Source: Linux, `MAXSYMLINKS`.

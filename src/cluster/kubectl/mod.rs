@@ -17,7 +17,7 @@ use std::sync::Arc;
 use podlab_kubectl::kubeconfig::Kubeconfig;
 
 pub use crate::workstation::invocation::RunningInvocation;
-pub use config_file::ADMIN_KUBECONFIG;
+pub(crate) use config_file::ADMIN_KUBECONFIG;
 use config_file::ConfigFile;
 use connections::Connections;
 pub use refused::{CommandFailure, FailedCommand, Obstacle, RefusedCommand, last_failed_command};

@@ -83,21 +83,6 @@ impl Stage {
     }
 }
 
-impl Cluster {
-    /// Hands a request to the process that listens at an address of a machine, in a copy, and waits
-    /// up to `patience` for what it does. `None` if nothing listens there.
-    #[must_use]
-    pub fn rehearse(
-        &self,
-        node: NodeIndex,
-        to: SocketAddr,
-        request: &HttpRequest,
-        patience: SimDuration,
-    ) -> Option<Rehearsal> {
-        rehearse_in_copy(self, node, to, request, patience).map(|(rehearsal, _)| rehearsal)
-    }
-}
-
 /// Like [`Cluster::rehearse`], with the copy, which has the calls that the server made in vain.
 #[must_use]
 pub fn rehearse_in_copy(

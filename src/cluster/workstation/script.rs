@@ -56,11 +56,6 @@ impl ScriptRun {
         &self.output
     }
 
-    /// The output so far, in pieces that each went to one stream.
-    pub fn output_by_stream(&self) -> impl Iterator<Item = (LogStream, &[u8])> {
-        self.output_from(0)
-    }
-
     /// Like [`Self::output_by_stream`], without the first `offset` bytes.
     pub fn output_from(&self, offset: usize) -> impl Iterator<Item = (LogStream, &[u8])> {
         let offset = offset.min(self.output.len());

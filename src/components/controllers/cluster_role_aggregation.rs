@@ -11,7 +11,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Resource, Selector};
 use serde_json::json;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ClusterRoleAggregation;
+pub(crate) struct ClusterRoleAggregation;
 
 impl Controller for ClusterRoleAggregation {
     fn name(&self) -> &'static str {

@@ -78,7 +78,7 @@ pub struct History {
 
 /// The revision of the current Pod template.
 #[derive(Clone, Debug)]
-pub enum TemplateRevision {
+pub(crate) enum TemplateRevision {
     /// It is the newest revision.
     Current(Arc<ControllerRevision>),
     /// An older revision has the same template: it becomes the newest one, as after a rollback.
@@ -116,14 +116,14 @@ impl History {
     }
 
     #[must_use]
-    pub fn named(&self, name: &str) -> Option<&Arc<ControllerRevision>> {
+    pub(crate) fn named(&self, name: &str) -> Option<&Arc<ControllerRevision>> {
         self.all.iter().chain(&self.namesakes).find(|revision| revision.metadata.name() == name)
     }
 
     /// The revision of `template`, or a new revision. `owner` is an object of `kind`; `collisions`
     /// counts its hash collisions so far.
     #[must_use]
-    pub fn template_revision(
+    pub(crate) fn template_revision(
         &self,
         kind: Kind,
         owner: &ObjectMeta,
@@ -162,7 +162,7 @@ impl History {
 
     /// The oldest unused revisions beyond `limit`.
     #[must_use]
-    pub fn surplus(
+    pub(crate) fn surplus(
         &self,
         limit: usize,
         is_live: impl Fn(&str) -> bool,
@@ -202,7 +202,7 @@ impl History {
 
 impl TemplateRevision {
     #[must_use]
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         match self {
             Self::Current(revision) => revision.metadata.name(),
             Self::Earlier(revision) | Self::New(revision) => revision.metadata.name(),
@@ -211,7 +211,7 @@ impl TemplateRevision {
 
     /// Whether a revision with other data has the name, so that the owner must count a collision.
     #[must_use]
-    pub fn collides(&self, caches: &Caches) -> bool {
+    pub(crate) fn collides(&self, caches: &Caches) -> bool {
         let Self::New(new) = self else { return false };
         caches
             .get::<ControllerRevision>(new.metadata.namespace(), new.metadata.name())
@@ -220,7 +220,7 @@ impl TemplateRevision {
 
     /// The write that must succeed before the revision can be used.
     #[must_use]
-    pub fn request(&self, ctx: &Ctx<'_>) -> Option<Request> {
+    pub(crate) fn request(&self, ctx: &Ctx<'_>) -> Option<Request> {
         match self {
             Self::Current(_) => None,
             Self::Earlier(revision) => Some(ctx.request_with(Verb::Update, revision.clone())),

@@ -23,7 +23,7 @@ pub(crate) const ADOPT: u64 = 0x101;
 pub(crate) const RELEASE: u64 = 0x102;
 
 #[must_use]
-pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
+pub(crate) fn controller_uid(meta: &impl Meta) -> Option<&str> {
     meta.controller().map(|owner| owner.uid.as_str())
 }
 
@@ -66,7 +66,7 @@ impl Orphans {
         }
     }
 
-    pub fn in_namespace<'a, R: Resource>(
+    pub(crate) fn in_namespace<'a, R: Resource>(
         &'a self,
         namespace: &'a str,
         caches: &'a Caches,
@@ -97,7 +97,7 @@ impl<R> Default for ClaimedObjects<R> {
 
 /// Compares `owned`, the objects that name `owner` as their controller, and `orphans` with the
 /// selector of the owner.
-pub fn claim_objects<'a, R: Resource>(
+pub(crate) fn claim_objects<'a, R: Resource>(
     owner: &ObjectMeta,
     selector: &Selector,
     owned: impl Iterator<Item = &'a Arc<R>>,
@@ -131,20 +131,25 @@ impl<R: Resource> ClaimedObjects<R> {
     /// Before an adoption the owner is read from the API server, as the cached one may have been
     /// replaced.
     #[must_use]
-    pub fn owner_check(&self, kind: Kind, owner: &ObjectMeta, ctx: &Ctx<'_>) -> Option<Request> {
+    pub(crate) fn owner_check(
+        &self,
+        kind: Kind,
+        owner: &ObjectMeta,
+        ctx: &Ctx<'_>,
+    ) -> Option<Request> {
         (!self.adopt.is_empty())
             .then(|| ctx.request(Verb::Get, kind, owner.namespace()).named(owner.name()))
     }
 
     /// The patches that adopt and release.
     #[must_use]
-    pub fn patches(&self, kind: Kind, owner: &ObjectMeta, ctx: &Ctx<'_>) -> Vec<Request> {
+    pub(crate) fn patches(&self, kind: Kind, owner: &ObjectMeta, ctx: &Ctx<'_>) -> Vec<Request> {
         self.patches_with(None, kind, owner, ctx)
     }
 
     /// The same patches, which also add or remove a finalizer.
     #[must_use]
-    pub fn patches_with(
+    pub(crate) fn patches_with(
         &self,
         finalizer: Option<&str>,
         kind: Kind,
@@ -229,7 +234,7 @@ fn strategic_patch(kind: Kind, object: &ObjectMeta, body: Value, ctx: &Ctx<'_>) 
 }
 
 /// Enqueues the owners of one kind whose selector matches an orphan.
-pub fn enqueue_adopters<O: Resource>(
+pub(crate) fn enqueue_adopters<O: Resource>(
     orphan: &Object,
     selector_of: impl Fn(&O) -> Option<&LabelSelector>,
     caches: &Caches,
@@ -252,7 +257,7 @@ pub fn enqueue_adopters<O: Resource>(
 /// The verdict for a patch that releases an object. It is not repeated when the object was deleted
 /// or replaced.
 #[must_use]
-pub fn patch_verdict(outcome: &Outcome) -> Verdict {
+pub(crate) fn patch_verdict(outcome: &Outcome) -> Verdict {
     match outcome {
         Err(status) if !status.is(Reason::NotFound) && !status.is(Reason::Invalid) => {
             Verdict::Retry
@@ -264,7 +269,7 @@ pub fn patch_verdict(outcome: &Outcome) -> Verdict {
 /// The verdict for the answer to [`ClaimedObjects::owner_check`]. An owner that was replaced or is
 /// being deleted must not adopt.
 #[must_use]
-pub fn owner_check_verdict(uid: &str, outcome: &Outcome) -> Verdict {
+pub(crate) fn owner_check_verdict(uid: &str, outcome: &Outcome) -> Verdict {
     let Ok(response) = outcome else { return Verdict::Retry };
     match response.object() {
         Some(owner) if owner.uid() == uid && !owner.is_terminating() => Verdict::Continue,

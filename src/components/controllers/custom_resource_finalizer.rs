@@ -44,7 +44,7 @@ const FINALIZE: u64 = 3;
 const STATUS: u64 = 4;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct CustomResourceFinalizer;
+pub(crate) struct CustomResourceFinalizer;
 
 /// The content of the condition `Terminating`.
 #[derive(Clone, Copy)]

@@ -11,7 +11,12 @@ const STALE_AFTER: SimDuration = SimDuration::from_secs(120);
 
 /// The Pod with the condition; `None` when it has it already.
 #[must_use]
-pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTime) -> Option<Pod> {
+pub(crate) fn with_disruption_target(
+    pod: &Pod,
+    reason: &str,
+    message: &str,
+    now: SimTime,
+) -> Option<Pod> {
     let already_true =
         pod.condition("DisruptionTarget").filter(|condition| condition.status == "True");
     if let Some(current) = already_true

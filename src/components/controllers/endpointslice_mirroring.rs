@@ -45,7 +45,7 @@ struct SliceContent {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct EndpointSliceMirroringController {
+pub(crate) struct EndpointSliceMirroringController {
     tracker: Tracker,
     retry_limit: RetryLimit,
 }

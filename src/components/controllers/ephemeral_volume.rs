@@ -17,7 +17,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use crate::keys::{core_reference, key_of};
 
 #[derive(Clone, Debug)]
-pub struct EphemeralVolumeController;
+pub(crate) struct EphemeralVolumeController;
 
 impl Controller for EphemeralVolumeController {
     fn name(&self) -> &'static str {

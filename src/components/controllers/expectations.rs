@@ -38,14 +38,14 @@ impl Expectations {
     }
 
     /// A creation was observed, or has failed.
-    pub fn creation_observed(&mut self, key: &ObjectKey) {
+    pub(crate) fn creation_observed(&mut self, key: &ObjectKey) {
         if let Some(expected) = self.0.get_mut(key) {
             expected.creations = expected.creations.saturating_sub(1);
         }
     }
 
     /// A deletion was observed, or has failed.
-    pub fn deletion_observed(&mut self, key: &ObjectKey, uid: &str) {
+    pub(crate) fn deletion_observed(&mut self, key: &ObjectKey, uid: &str) {
         if let Some(expected) = self.0.get_mut(key) {
             expected.deletions.remove(uid);
         }
@@ -53,14 +53,14 @@ impl Expectations {
 
     /// Whether all expected changes were observed, or the timeout has passed.
     #[must_use]
-    pub fn satisfied(&self, key: &ObjectKey, now: SimTime) -> bool {
+    pub(crate) fn satisfied(&self, key: &ObjectKey, now: SimTime) -> bool {
         self.0.get(key).is_none_or(|expected| {
             let met = expected.creations == 0 && expected.deletions.is_empty();
             met || now.since(expected.since) > TIMEOUT
         })
     }
 
-    pub fn forget(&mut self, key: &ObjectKey) {
+    pub(crate) fn forget(&mut self, key: &ObjectKey) {
         self.0.remove(key);
     }
 }

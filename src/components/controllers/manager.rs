@@ -70,12 +70,6 @@ impl ControllerManager {
         self.elector.as_ref().is_some_and(LeaderElector::leads)
     }
 
-    /// Whether the lease named another holder when this instance last read it.
-    #[must_use]
-    pub fn has_seen_another_leader(&self) -> bool {
-        self.elector.as_ref().is_some_and(LeaderElector::has_seen_another_holder)
-    }
-
     /// `<host>_<uuid>`; empty before the start.
     #[must_use]
     pub fn identity(&self) -> &str {

@@ -19,7 +19,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey};
 use super::options::Options;
 
 #[derive(Clone, Debug)]
-pub struct NodeIpamController {
+pub(crate) struct NodeIpamController {
     cidrs: CidrSet,
     /// Ranges of nodes whose patch is not confirmed.
     pending: SortedMap<Arc<str>, u32>,
@@ -27,7 +27,7 @@ pub struct NodeIpamController {
 
 impl NodeIpamController {
     #[must_use]
-    pub fn new(options: &Options) -> Self {
+    pub(crate) fn new(options: &Options) -> Self {
         Self {
             cidrs: CidrSet::new(options.cluster_cidr, options.node_mask),
             pending: SortedMap::new(),
@@ -72,7 +72,7 @@ impl CidrSet {
     }
 
     /// Marks the range of an existing node as used.
-    pub fn occupy(&mut self, cidr: &str) {
+    pub(crate) fn occupy(&mut self, cidr: &str) {
         self.taken.extend(self.index(cidr));
     }
 

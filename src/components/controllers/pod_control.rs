@@ -15,7 +15,7 @@ use super::rejection::is_namespace_terminating;
 
 /// The creations and deletions of Pods in one sync of one owner.
 #[derive(Clone, Debug)]
-pub struct PodControl {
+pub(crate) struct PodControl {
     owner: Object,
     key: ObjectKey,
     /// Requested creations without an answer.
@@ -29,7 +29,7 @@ pub struct PodControl {
 
 impl PodControl {
     #[must_use]
-    pub fn of(owner: Object) -> Self {
+    pub(crate) fn of(owner: Object) -> Self {
         let key = owner.key();
         Self {
             owner,
@@ -44,29 +44,29 @@ impl PodControl {
 
     /// The object that Events are about.
     #[must_use]
-    pub fn owner(&self) -> &Object {
+    pub(crate) fn owner(&self) -> &Object {
         &self.owner
     }
 
     #[must_use]
-    pub fn created(&self) -> usize {
+    pub(crate) fn created(&self) -> usize {
         self.created
     }
 
     /// The requested deletions that have not failed.
     #[must_use]
-    pub fn deleting(&self) -> usize {
+    pub(crate) fn deleting(&self) -> usize {
         self.to_delete.len() + self.deleted
     }
 
     /// The first error.
     #[must_use]
-    pub fn failure(&self) -> Option<&str> {
+    pub(crate) fn failure(&self) -> Option<&str> {
         self.failure.as_deref()
     }
 
     /// The calls that create these Pods, each with `tag`.
-    pub fn create(
+    pub(crate) fn create(
         &mut self,
         pods: impl IntoIterator<Item = Pod>,
         tag: u64,
@@ -88,7 +88,7 @@ impl PodControl {
     }
 
     /// The calls that delete these Pods, each with `tag`.
-    pub fn delete(
+    pub(crate) fn delete(
         &mut self,
         victims: &[Arc<Pod>],
         tag: u64,
@@ -111,7 +111,7 @@ impl PodControl {
     }
 
     /// Handles the answer to a creation.
-    pub fn on_created(
+    pub(crate) fn on_created(
         &mut self,
         outcome: &Outcome,
         expectations: &mut Expectations,
@@ -141,7 +141,7 @@ impl PodControl {
     }
 
     /// Handles the answer to a deletion.
-    pub fn on_deleted(
+    pub(crate) fn on_deleted(
         &mut self,
         name: &str,
         outcome: &Outcome,
@@ -173,7 +173,7 @@ impl PodControl {
     }
 
     /// Called when all calls are done. Those that were skipped after a failure will not be observed.
-    pub fn forget_skipped(&mut self, expectations: &mut Expectations) {
+    pub(crate) fn forget_skipped(&mut self, expectations: &mut Expectations) {
         for _ in 0..std::mem::take(&mut self.to_create) {
             expectations.creation_observed(&self.key);
         }

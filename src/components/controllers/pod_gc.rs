@@ -31,7 +31,7 @@ const OUT_OF_SERVICE: &str = well_known::OUT_OF_SERVICE_TAINT;
 const NODE: u64 = 1;
 
 #[derive(Clone, Debug, Default)]
-pub struct PodGarbageCollector {
+pub(crate) struct PodGarbageCollector {
     terminated: SortedMap<ObjectKey, Terminated>,
     /// Pods that are being deleted and were never bound to a node.
     unscheduled: SortedSet<ObjectKey>,

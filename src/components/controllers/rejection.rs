@@ -5,7 +5,7 @@ use podlab_client::{Outcome, Reason, Status, Verdict};
 /// Whether a request was refused because its namespace is being deleted. Source:
 /// `core/v1/types.go`, `NamespaceTerminatingCause`.
 #[must_use]
-pub fn is_namespace_terminating(status: &Status) -> bool {
+pub(crate) fn is_namespace_terminating(status: &Status) -> bool {
     let causes =
         status.details.as_deref().map(|details| details.causes.as_slice()).unwrap_or_default();
     causes.iter().any(|cause| cause.reason == "NamespaceTerminating")

@@ -42,7 +42,7 @@ const BY_CLASS: [&str; 3] = [
 ];
 
 #[derive(Clone, Debug, Default)]
-pub struct ResourceQuotaController {
+pub(crate) struct ResourceQuotaController {
     /// When the latest charge to each quota has settled.
     settled_at: SortedMap<ObjectKey, SimTime>,
 }

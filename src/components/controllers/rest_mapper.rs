@@ -10,7 +10,7 @@ use podlab_model::custom_kind::{is_established, kinds_of};
 
 /// The kind for `apiVersion` and `kind` of an object; `None` if it is not served.
 #[must_use]
-pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
+pub(crate) fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
     Kind::from_gvk(api_version, kind).or_else(|| {
         let definitions = caches.all::<CustomResourceDefinition>();
         definitions
@@ -21,7 +21,7 @@ pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
 
 /// The preferred kind of a definition, if it is served.
 #[must_use]
-pub fn preferred_kind(definition: &CustomResourceDefinition) -> Option<Kind> {
+pub(crate) fn preferred_kind(definition: &CustomResourceDefinition) -> Option<Kind> {
     kinds_of(definition).into_iter().next().filter(|_| is_established(definition))
 }
 

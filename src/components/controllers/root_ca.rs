@@ -23,13 +23,13 @@ const DESCRIPTION: &str = "Contains a CA bundle that can be used to verify the k
     usage is guaranteed across distributions of Kubernetes clusters.";
 
 #[derive(Clone, Debug)]
-pub struct RootCaPublisher {
+pub(crate) struct RootCaPublisher {
     root_ca: Arc<str>,
 }
 
 impl RootCaPublisher {
     #[must_use]
-    pub fn new(root_ca: Arc<str>) -> Self {
+    pub(crate) fn new(root_ca: Arc<str>) -> Self {
         Self { root_ca }
     }
 }

@@ -14,7 +14,7 @@ use super::rejection::namespace_default_verdict;
 const DEFAULT: &str = "default";
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ServiceAccountController;
+pub(crate) struct ServiceAccountController;
 
 impl Controller for ServiceAccountController {
     fn name(&self) -> &'static str {
@@ -74,6 +74,6 @@ impl Controller for ServiceAccountController {
 
 /// Whether objects can be created in the namespace.
 #[must_use]
-pub fn is_active(namespace: &Namespace) -> bool {
+pub(crate) fn is_active(namespace: &Namespace) -> bool {
     namespace.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Active")
 }

@@ -25,7 +25,7 @@ const TYPE: &str = "kubernetes.io/service-account-token";
 const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 
 #[derive(Clone, Debug)]
-pub struct TokensController {
+pub(crate) struct TokensController {
     key: Key,
     root_ca: Arc<str>,
     /// The Secrets whose ServiceAccount is being read from the API server.
@@ -44,7 +44,7 @@ struct Lookup {
 
 impl TokensController {
     #[must_use]
-    pub fn new(options: &Options) -> Self {
+    pub(crate) fn new(options: &Options) -> Self {
         Self {
             key: options.signing_key.clone(),
             root_ca: Arc::clone(&options.root_ca),

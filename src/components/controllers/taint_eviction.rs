@@ -24,7 +24,7 @@ use crate::retry_limit::RetryLimit;
 const REASON: &str = "TaintManagerEviction";
 
 #[derive(Clone, Debug, Default)]
-pub struct TaintEvictionController {
+pub(crate) struct TaintEvictionController {
     /// The times of scheduled evictions; `None` once the Pod was evicted.
     scheduled: SortedMap<ObjectKey, Option<SimTime>>,
     /// An eviction is tried five times. Source: `deletePodHandler`.
@@ -41,7 +41,7 @@ pub enum TolerationTime {
 
 /// The shortest toleration of these taints. Source: `getMinTolerationTime`.
 #[must_use]
-pub fn toleration_time<'a>(
+pub(crate) fn toleration_time<'a>(
     taints: impl Iterator<Item = &'a Taint>,
     tolerations: &[Toleration],
 ) -> TolerationTime {
@@ -183,11 +183,6 @@ impl Controller for TaintEvictionController {
 }
 
 impl TaintEvictionController {
-    /// The scheduled evictions with their times.
-    pub fn pending(&self) -> impl Iterator<Item = (&ObjectKey, SimTime)> {
-        self.scheduled.iter().filter_map(|(key, at)| Some((key, (*at)?)))
-    }
-
     fn on_pod(&self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let Some(pod) = delta.object().get::<Pod>() else { return };
         // The sync of a deleted Pod drops its entry.

@@ -13,7 +13,7 @@ use podlab_model::{Kind, Meta, ObjectKey, time};
 use super::job::conditions::holding;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct TtlAfterFinishedController;
+pub(crate) struct TtlAfterFinishedController;
 
 impl Controller for TtlAfterFinishedController {
     fn name(&self) -> &'static str {

@@ -9,7 +9,7 @@ use podlab_model::admissionregistration::{
     ValidatingAdmissionPolicySpec,
 };
 use podlab_model::apiextensions::CustomResourceDefinition;
-use podlab_model::cel::field_check::undefined_fields_with_params;
+use podlab_model::cel::field_check::undefined_fields;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, ObjectKey};
 
@@ -19,7 +19,7 @@ use crate::calls::status_update;
 const KINDS_MAX: usize = 10;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct ValidatingAdmissionPolicyStatus;
+pub(crate) struct ValidatingAdmissionPolicyStatus;
 
 impl Controller for ValidatingAdmissionPolicyStatus {
     fn name(&self) -> &'static str {
@@ -112,7 +112,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec, served: &[Kind]) -> Vec<Expres
 fn type_errors(source: &str, kinds: &[Kind], params: Option<Kind>) -> Option<String> {
     let mut paragraphs = Vec::new();
     for kind in kinds {
-        let errors = undefined_fields_with_params(source, *kind, params);
+        let errors = undefined_fields(source, *kind, params);
         if !errors.is_empty() {
             let info = kind.info();
             let errors = errors.join("\n");

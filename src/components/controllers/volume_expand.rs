@@ -15,7 +15,7 @@ use crate::calls::status_update;
 const RESIZER: &str = "volume.kubernetes.io/storage-resizer";
 
 #[derive(Clone, Debug)]
-pub struct ExpandController;
+pub(crate) struct ExpandController;
 
 impl Controller for ExpandController {
     fn name(&self) -> &'static str {

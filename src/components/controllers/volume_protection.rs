@@ -26,14 +26,14 @@ const LIST: u64 = 1;
 
 /// Keeps a claim while a Pod uses it.
 #[derive(Clone, Debug, Default)]
-pub struct ClaimProtection {
+pub(crate) struct ClaimProtection {
     /// Claims whose Pods are being listed from the API server.
     pending: SortedMap<ObjectKey, Arc<PersistentVolumeClaim>>,
 }
 
 /// Keeps a volume while it is bound.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct VolumeProtection;
+pub(crate) struct VolumeProtection;
 
 impl Controller for ClaimProtection {
     fn name(&self) -> &'static str {

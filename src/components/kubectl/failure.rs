@@ -51,7 +51,7 @@ impl Failure {
     }
 
     /// Combines the failures into one; `Ok` if there are none.
-    pub fn aggregate(mut failures: Vec<Self>) -> Result<(), Self> {
+    pub(crate) fn aggregate(mut failures: Vec<Self>) -> Result<(), Self> {
         match failures.len() {
             0 => Ok(()),
             1 => Err(failures.remove(0)),
@@ -67,7 +67,7 @@ impl Failure {
 
     /// Prefixes the message with `what`.
     #[must_use]
-    pub fn with_context(self, what: &str) -> Self {
+    pub(crate) fn with_context(self, what: &str) -> Self {
         match self {
             Self::Server(mut status) => {
                 status.message = format!("{what}: {}", status.message);
@@ -80,7 +80,7 @@ impl Failure {
 
     /// Prefixes the message with the file that the object came from (`AddSourceToErr`).
     #[must_use]
-    pub fn with_source(self, action: &str, source: &str) -> Self {
+    pub(crate) fn with_source(self, action: &str, source: &str) -> Self {
         if source.is_empty() {
             self
         } else {

@@ -183,11 +183,6 @@ impl Invocation {
         self
     }
 
-    pub fn set_versions(&mut self, client: Version, server: Version) {
-        self.defaults.client_version = client;
-        self.defaults.server_version = server;
-    }
-
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
         let line = Arc::clone(&self.line);
         if let Some(stand_in) = &mut self.stand_in {
@@ -241,11 +236,6 @@ impl Invocation {
 
         self.journal.enqueue(id, arrival, now);
         self.run(program, now)
-    }
-
-    #[must_use]
-    pub fn is_done(&self) -> bool {
-        self.is_done
     }
 
     /// The line as it was typed.

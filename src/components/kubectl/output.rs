@@ -135,7 +135,7 @@ impl Format {
     }
 
     #[must_use]
-    pub fn is_human(&self) -> bool {
+    pub(crate) fn is_human(&self) -> bool {
         matches!(self, Self::Human | Self::Wide)
     }
 }
@@ -307,7 +307,7 @@ impl DryRunFlag {
 impl DryRun {
     /// The suffix of a line such as `pod/web created`.
     #[must_use]
-    pub fn suffix(self) -> &'static str {
+    pub(crate) fn suffix(self) -> &'static str {
         match self {
             Self::None => "",
             Self::Client => " (dry run)",
@@ -317,7 +317,7 @@ impl DryRun {
 }
 
 /// Prints an object that a verb has changed: the line `pod/web created`, or what `-o` asks for.
-pub fn print_changed(
+pub(crate) fn print_changed(
     session: &mut Session<'_>,
     format: &Format,
     kind: Kind,
@@ -401,7 +401,7 @@ fn print_name(session: &mut Session<'_>, kind: Kind, object: &Value) {
     session.line(&format!("{resource}/{name}"));
 }
 
-pub fn print_columns_without_headers(
+pub(crate) fn print_columns_without_headers(
     session: &mut Session<'_>,
     columns: &CustomColumns,
     items: &[Value],
@@ -442,6 +442,6 @@ fn path_failure(error: JsonPathError) -> Failure {
 
 /// The kind named by the object's `apiVersion` and `kind`.
 #[must_use]
-pub fn kind_of(value: &Value) -> Option<Kind> {
+pub(crate) fn kind_of(value: &Value) -> Option<Kind> {
     Kind::from_gvk(value.get("apiVersion")?.as_str()?, value.get("kind")?.as_str()?)
 }

@@ -52,20 +52,18 @@ impl Selection {
 }
 
 #[derive(Clone, Debug)]
-pub struct FetchedObject {
+pub(crate) struct FetchedObject {
     pub object: Object,
-    /// The file that named the object; empty if none did.
-    pub source: String,
 }
 
 impl From<Object> for FetchedObject {
     fn from(object: Object) -> Self {
-        Self { object, source: String::new() }
+        Self { object }
     }
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct FetchResult {
+pub(crate) struct FetchResult {
     /// The objects, in the order in which they were named.
     pub items: Vec<FetchedObject>,
     pub failures: Vec<Failure>,
@@ -78,7 +76,7 @@ pub struct FetchResult {
 }
 
 /// Resolves a resource name without asking the server, and so knows no custom kinds.
-pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
+pub(crate) fn builtin_kind(word: &str) -> Result<Kind, Failure> {
     // In `pods.v1`, kubectl takes `v1` for a group. A group or a short name must be in lower case.
     let (name, rest) = word.split_once('.').unwrap_or((word, ""));
     let is_misspelt = |short: &&str| *short != name && short.eq_ignore_ascii_case(name);
@@ -110,7 +108,7 @@ pub(crate) fn group_of(kind: Kind, start: &str) -> Option<&'static str> {
 }
 
 /// Resolves a resource name to a built-in or custom kind.
-pub fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
+pub(crate) fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
     // Built-in kinds come first, because discovering the custom ones takes requests.
     let kind = builtin_kind(word).or_else(|missing| {
         let custom = session.custom_kinds()?;
@@ -441,10 +439,7 @@ impl<'f> Query<'f> {
             Selection::Files(manifests, failures) => {
                 all.is_single = self.is_one_file(session);
                 all.items = session.each(&manifests, &mut all.failures, |session, manifest| {
-                    Ok(FetchedObject {
-                        object: get_named(session, &manifest.key())?,
-                        source: manifest.source.clone(),
-                    })
+                    get_named(session, &manifest.key()).map(FetchedObject::from)
                 })?;
                 all.failures.extend(failures);
 

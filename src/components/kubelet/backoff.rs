@@ -26,7 +26,7 @@ impl Default for Backoff {
 impl Backoff {
     /// The time left before the next attempt, counted from `since`. `None` if it may begin.
     #[must_use]
-    pub fn remaining(&self, since: SimTime, now: SimTime) -> Option<SimDuration> {
+    pub(crate) fn remaining(&self, since: SimTime, now: SimTime) -> Option<SimDuration> {
         let ends_at = since + self.wait;
         (self.wait > SimDuration::ZERO && !self.has_expired(since) && now < ends_at)
             .then(|| ends_at.since(now))
@@ -40,7 +40,7 @@ impl Backoff {
 
     /// As [`next`](Self::next), but with a different maximum. Source:
     /// `crashLoopBackOff.maxContainerRestartPeriod`.
-    pub fn next_up_to(&mut self, longest: SimDuration, event_at: SimTime, now: SimTime) {
+    pub(crate) fn next_up_to(&mut self, longest: SimDuration, event_at: SimTime, now: SimTime) {
         let is_fresh = self.wait == SimDuration::ZERO || self.has_expired(event_at);
         let wait = if is_fresh { FIRST } else { self.wait * 2 };
         self.wait = wait.min(longest);
@@ -49,7 +49,7 @@ impl Backoff {
 
     /// Doubles the wait. It begins again with the shortest one if the entry had expired by
     /// `event_at`.
-    pub fn next(&mut self, event_at: SimTime, now: SimTime) {
+    pub(crate) fn next(&mut self, event_at: SimTime, now: SimTime) {
         self.next_up_to(LONGEST, event_at, now);
     }
 

@@ -60,7 +60,7 @@ impl NodeNetwork {
     /// The error when the network of a Pod is removed. Flannel needs only local files for that, so
     /// it does not fail.
     #[must_use]
-    pub fn teardown_error(&self) -> Option<String> {
+    pub(crate) fn teardown_error(&self) -> Option<String> {
         if self.is_missing {
             return Some("cni plugin not initialized".to_owned());
         }
@@ -187,7 +187,7 @@ impl KubeletConfig {
     /// Allocatable is the capacity without the hard eviction thresholds: 100 Mi of memory and a
     /// tenth of the disk.
     #[must_use]
-    pub fn sized(mut self, cpu_milli: u64, memory: u64, disk: u64, pods: u32) -> Self {
+    pub(crate) fn sized(mut self, cpu_milli: u64, memory: u64, disk: u64, pods: u32) -> Self {
         let cpu = if cpu_milli.is_multiple_of(1_000) {
             (cpu_milli / 1_000).to_string()
         } else {

@@ -114,7 +114,7 @@ impl Kubelet {
     }
 
     #[must_use]
-    pub fn node_name(&self) -> &Arc<str> {
+    pub(crate) fn node_name(&self) -> &Arc<str> {
         &self.shared.config.node
     }
 

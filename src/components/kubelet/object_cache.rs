@@ -33,7 +33,7 @@ struct WatchedObject {
 
 impl ObjectCache {
     /// Looks an object up for a Pod. Begins to watch it if necessary.
-    pub fn lookup(
+    pub(crate) fn lookup(
         &mut self,
         pod: PodNumber,
         kind: Kind,
@@ -82,7 +82,7 @@ impl ObjectCache {
     }
 
     #[must_use]
-    pub fn expects(&self, incoming: &Incoming) -> bool {
+    pub(crate) fn expects(&self, incoming: &Incoming) -> bool {
         self.watched.values().any(|watched| watched.informer.expects(incoming))
     }
 

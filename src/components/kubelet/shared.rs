@@ -32,16 +32,16 @@ use crate::server::streams::{StreamId, Streams};
 pub mod purpose {
     /// Something is due for a Pod. The timer has the number of the Pod.
     pub const POD: u16 = 1;
-    pub const PLEG: u16 = 2;
-    pub const LEASE: u16 = 3;
-    pub const NODE_STATUS: u16 = 4;
+    pub(crate) const PLEG: u16 = 2;
+    pub(crate) const LEASE: u16 = 3;
+    pub(crate) const NODE_STATUS: u16 = 4;
     /// A probe is due or has timed out.
-    pub const PROBE: u16 = 5;
-    pub const FOLLOW: u16 = 6;
-    pub const SHUTDOWN: u16 = 7;
-    pub const CSI_NODE: u16 = 8;
+    pub(crate) const PROBE: u16 = 5;
+    pub(crate) const FOLLOW: u16 = 6;
+    pub(crate) const SHUTDOWN: u16 = 7;
+    pub(crate) const CSI_NODE: u16 = 8;
     /// Pods that have held back their first status must report it.
-    pub const FIRST_STATUS: u16 = 9;
+    pub(crate) const FIRST_STATUS: u16 = 9;
 }
 
 /// Identifies a Pod within its kubelet.
@@ -137,12 +137,12 @@ impl Scope<'_, '_> {
     }
 
     #[must_use]
-    pub fn cause(&self) -> CauseId {
+    pub(crate) fn cause(&self) -> CauseId {
         self.ctx.cause
     }
 
     #[must_use]
-    pub fn node_name(&self) -> Arc<str> {
+    pub(crate) fn node_name(&self) -> Arc<str> {
         Arc::clone(&self.shared.config.node)
     }
 
@@ -153,17 +153,17 @@ impl Scope<'_, '_> {
     }
 
     /// Wakes the worker of a Pod at `at`.
-    pub fn wake(&mut self, number: PodNumber, at: SimTime) {
+    pub(crate) fn wake(&mut self, number: PodNumber, at: SimTime) {
         let span = at.since(self.ctx.now);
         self.ctx.timer(span, Timer::new(purpose::POD, number));
     }
 
     /// Adds up to a half, as `wait.Jitter(…, 0.5)`.
-    pub fn jittered(&mut self, span: SimDuration) -> SimDuration {
+    pub(crate) fn jittered(&mut self, span: SimDuration) -> SimDuration {
         self.ctx.random.jitter(span, 50)
     }
 
-    pub fn pod_event(
+    pub(crate) fn pod_event(
         &mut self,
         pod: &Arc<Pod>,
         event_type: EventType,
@@ -174,7 +174,7 @@ impl Scope<'_, '_> {
     }
 
     /// An event about a field of a Pod, such as `spec.containers{web}`.
-    pub fn field_event(
+    pub(crate) fn field_event(
         &mut self,
         pod: &Arc<Pod>,
         field: String,
@@ -204,7 +204,12 @@ impl Scope<'_, '_> {
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.
-    pub fn node_event(&mut self, event_type: EventType, reason: &str, message: impl AsRef<str>) {
+    pub(crate) fn node_event(
+        &mut self,
+        event_type: EventType,
+        reason: &str,
+        message: impl AsRef<str>,
+    ) {
         // Checked early, to save building the reference.
         if !self.ctx.writes_events(event_type) {
             return;

@@ -48,7 +48,7 @@ pub struct Points {
 
 impl Points {
     /// Stores a scrape; `resolution` is the scrape interval.
-    pub fn store(&mut self, new: Batch, resolution: SimDuration) {
+    pub(crate) fn store(&mut self, new: Batch, resolution: SimDuration) {
         let mut previous = Batch::default();
         for (name, point) in &new.nodes {
             if let Some(last) = self.last.nodes.get(name).filter(|last| last.at < point.at) {
@@ -77,7 +77,7 @@ impl Points {
 
     /// Whether any node or Pod has two points.
     #[must_use]
-    pub fn is_ready(&self) -> bool {
+    pub(crate) fn is_ready(&self) -> bool {
         !self.previous.nodes.is_empty() || !self.previous.pods.is_empty()
     }
 

@@ -46,12 +46,12 @@ pub struct Hints {
 
 impl Hints {
     #[must_use]
-    pub fn is_for_node(&self, node: &str) -> bool {
+    pub(crate) fn is_for_node(&self, node: &str) -> bool {
         self.nodes.iter().any(|one| one == node)
     }
 
     #[must_use]
-    pub fn is_for_zone(&self, zone: &str) -> bool {
+    pub(crate) fn is_for_zone(&self, zone: &str) -> bool {
         self.zones.iter().any(|one| one == zone)
     }
 }
@@ -84,11 +84,11 @@ impl FromIterator<Arc<[Endpoint]>> for Endpoints {
 
 /// The slices of each Service.
 #[derive(Clone, Debug, Default)]
-pub struct SliceIndex(SortedMap<ServiceName, SortedMap<Arc<str>, Arc<[Endpoint]>>>);
+pub(crate) struct SliceIndex(SortedMap<ServiceName, SortedMap<Arc<str>, Arc<[Endpoint]>>>);
 
 /// A slice's endpoints before and after a change.
 #[derive(Clone, Debug)]
-pub struct SliceChange {
+pub(crate) struct SliceChange {
     pub service: ServiceName,
     pub before: Arc<[Endpoint]>,
     pub after: Arc<[Endpoint]>,
@@ -96,7 +96,11 @@ pub struct SliceChange {
 
 impl SliceIndex {
     /// Stores or removes a slice. Ignores slices that belong to no Service.
-    pub fn update(&mut self, slice: &EndpointSlice, is_deleted: bool) -> Option<SliceChange> {
+    pub(crate) fn update(
+        &mut self,
+        slice: &EndpointSlice,
+        is_deleted: bool,
+    ) -> Option<SliceChange> {
         let service: ServiceName =
             (slice.metadata.namespace().into(), slice.metadata.label(SERVICE_NAME)?.into());
         let slices = self.0.entry(service.clone()).or_default();
@@ -115,7 +119,7 @@ impl SliceIndex {
     }
 
     #[must_use]
-    pub fn endpoints(&self, service: &ServiceName) -> Endpoints {
+    pub(crate) fn endpoints(&self, service: &ServiceName) -> Endpoints {
         self.0.get(service).into_iter().flat_map(SortedMap::values).cloned().collect()
     }
 }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 pub const ETHERNET_MTU: u32 = 1_500;
 /// The headers of IPv4 and TCP, without options.
-pub const TCP_IP_HEADER_BYTES: u32 = 40;
+pub(crate) const TCP_IP_HEADER_BYTES: u32 = 40;
 
 /// A network plugin and its backend.
 #[derive(
@@ -147,19 +147,6 @@ impl Plugin {
                 needs_one_segment: false,
                 setup_error: "plugin type=\"openshift-sdn\" failed (add): failed to send CNI request: Post \"http://dummy/\": dial unix /var/run/openshift-sdn/cniserver/socket: connect: no such file or directory",
             },
-        }
-    }
-
-    /// The name used in scenarios.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Flannel => "flannel",
-            Self::FlannelHostGw => "flannel-host-gw",
-            Self::Calico => "calico",
-            Self::CalicoBgp => "calico-bgp",
-            Self::Weave => "weave",
-            Self::OpenVSwitch => "open-v-switch",
         }
     }
 }

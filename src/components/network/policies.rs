@@ -60,7 +60,7 @@ impl Peer {
 
     /// Whether a port of this name and protocol has this number.
     #[must_use]
-    pub fn has_port(&self, name: &str, protocol: &str, number: u16) -> bool {
+    pub(crate) fn has_port(&self, name: &str, protocol: &str, number: u16) -> bool {
         self.ports.iter().any(|(known, known_protocol, known_number)| {
             known == name && known_protocol == protocol && *known_number == number
         })
@@ -103,7 +103,7 @@ impl Policies {
 impl Policies {
     /// The Pod with this address; `None` for host-network Pods.
     #[must_use]
-    pub fn peer(&self, ip: IpAddr) -> Option<&Peer> {
+    pub(crate) fn peer(&self, ip: IpAddr) -> Option<&Peer> {
         self.peers.get(&ip).map(|peer| &**peer)
     }
 

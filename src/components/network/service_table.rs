@@ -38,7 +38,7 @@ impl Version {
     /// When `node` has programmed this version. A change that arrives during a sync waits for the
     /// next one.
     #[must_use]
-    pub fn programmed_at(&self, node: &str, lag: SimDuration) -> SimTime {
+    pub(crate) fn programmed_at(&self, node: &str, lag: SimDuration) -> SimTime {
         self.at + node_lag(node, self.at, lag.max(self.sync)) + self.sync
     }
 
@@ -104,7 +104,7 @@ impl ServiceTable {
 
     /// The version of a Service that `node` has programmed by `now`.
     #[must_use]
-    pub fn programmed(
+    pub(crate) fn programmed(
         &self,
         name: &ServiceName,
         node: &str,
@@ -177,7 +177,7 @@ fn node_lag(node: &str, at: SimTime, lag: SimDuration) -> SimDuration {
 }
 
 #[must_use]
-pub fn name_of(service: &Service) -> ServiceName {
+pub(crate) fn name_of(service: &Service) -> ServiceName {
     (service.metadata.namespace().into(), service.metadata.name().into())
 }
 

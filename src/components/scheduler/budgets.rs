@@ -62,7 +62,7 @@ impl Budgets {
         }
     }
 
-    pub fn remove(&mut self, namespace: &str, name: &str) {
+    pub(crate) fn remove(&mut self, namespace: &str, name: &str) {
         self.by_name.remove(&(namespace.into(), name.into()));
         self.epoch += 1;
     }
@@ -70,7 +70,7 @@ impl Budgets {
     /// Splits Pods that would be evicted in this order into those that violate a budget and those
     /// that do not. A Pod without labels belongs to no budget.
     #[must_use]
-    pub fn split(&self, pods: &[Arc<PodInfo>]) -> (Vec<Arc<PodInfo>>, Vec<Arc<PodInfo>>) {
+    pub(crate) fn split(&self, pods: &[Arc<PodInfo>]) -> (Vec<Arc<PodInfo>>, Vec<Arc<PodInfo>>) {
         let mut left: Vec<i32> = self.by_name.values().map(|budget| budget.allowed).collect();
         let mut violating = Vec::new();
         let mut others = Vec::new();

@@ -28,12 +28,12 @@ struct Counted {
 
 impl Cache {
     /// Counts a Pod on a node before it is bound.
-    pub fn assume(&mut self, pod: Arc<PodInfo>, node: &Arc<str>) {
+    pub(crate) fn assume(&mut self, pod: Arc<PodInfo>, node: &Arc<str>) {
         self.count(pod, node, true);
     }
 
     /// Counts a Pod that the API shows on its node.
-    pub fn confirm(&mut self, pod: Arc<PodInfo>) {
+    pub(crate) fn confirm(&mut self, pod: Arc<PodInfo>) {
         // The usual case: the Pod is where it was assumed, and only its object is newer.
         if let Some(counted) = Arc::make_mut(&mut self.pods).get_mut(&pod.uid)
             && *counted.node == *pod.pod.node_name()
@@ -50,12 +50,12 @@ impl Cache {
         self.count(pod, &node, false);
     }
 
-    pub fn remove(&mut self, uid: &str) {
+    pub(crate) fn remove(&mut self, uid: &str) {
         self.discount(uid);
     }
 
     /// Removes an assumed Pod that was not bound. Returns whether it was assumed.
-    pub fn forget(&mut self, uid: &str) -> bool {
+    pub(crate) fn forget(&mut self, uid: &str) -> bool {
         let is_assumed = self.is_assumed(uid);
         if is_assumed {
             self.discount(uid);
@@ -65,7 +65,7 @@ impl Cache {
 
     /// Whether a Pod has a node but is not yet bound in the API.
     #[must_use]
-    pub fn is_assumed(&self, uid: &str) -> bool {
+    pub(crate) fn is_assumed(&self, uid: &str) -> bool {
         self.pods.get(uid).is_some_and(|counted| counted.is_assumed)
     }
 

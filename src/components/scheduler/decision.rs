@@ -274,7 +274,7 @@ impl Decisions {
 
     /// A successful attempt.
     #[must_use]
-    pub fn placed(
+    pub(crate) fn placed(
         &self,
         at: SimTime,
         number: u32,

@@ -30,12 +30,12 @@ pub fn node(name: &str, cpu: &str, memory: &str) -> NodeFixture {
 }
 
 impl NodeFixture {
-    pub fn label(mut self, key: &str, value: &str) -> Self {
+    pub(crate) fn label(mut self, key: &str, value: &str) -> Self {
         self.0["metadata"]["labels"][key] = json!(value);
         self
     }
 
-    pub fn taint(mut self, key: &str, value: &str, effect: &str) -> Self {
+    pub(crate) fn taint(mut self, key: &str, value: &str, effect: &str) -> Self {
         let taint = json!({"key": key, "value": value, "effect": effect});
         match self.0["spec"]["taints"].as_array_mut() {
             Some(taints) => taints.push(taint),
@@ -44,12 +44,12 @@ impl NodeFixture {
         self
     }
 
-    pub fn cordoned(mut self) -> Self {
+    pub(crate) fn cordoned(mut self) -> Self {
         self.0["spec"]["unschedulable"] = json!(true);
         self.taint("node.kubernetes.io/unschedulable", "", "NoSchedule")
     }
 
-    pub fn pods(mut self, pods: u32) -> Self {
+    pub(crate) fn pods(mut self, pods: u32) -> Self {
         self.0["status"]["allocatable"]["pods"] = json!(pods.to_string());
         self
     }
@@ -58,7 +58,7 @@ impl NodeFixture {
         Arc::new(podlab_model::from_value(self.0.clone()).unwrap())
     }
 
-    pub fn info(&self) -> NodeInfo {
+    pub(crate) fn info(&self) -> NodeInfo {
         let object = self.object();
         let mut info = NodeInfo::new(object.metadata.name.clone().unwrap().into());
         info.set_node(object);
@@ -96,12 +96,12 @@ impl PodFixture {
         self
     }
 
-    pub fn meta(mut self, field: &str, value: Value) -> Self {
+    pub(crate) fn meta(mut self, field: &str, value: Value) -> Self {
         self.0["metadata"][field] = value;
         self
     }
 
-    pub fn priority(self, priority: i32) -> Self {
+    pub(crate) fn priority(self, priority: i32) -> Self {
         self.spec("priority", json!(priority))
     }
 
@@ -109,7 +109,7 @@ impl PodFixture {
         self.spec("nodeName", json!(node))
     }
 
-    pub fn host_port(mut self, port: u16) -> Self {
+    pub(crate) fn host_port(mut self, port: u16) -> Self {
         self.0["spec"]["containers"][0]["ports"] =
             json!([{"containerPort": 80, "hostPort": port, "protocol": "TCP"}]);
         self
@@ -126,13 +126,13 @@ impl PodFixture {
         Object::from_value(Kind::Pod, self.0.clone(), &mut Vec::new()).unwrap()
     }
 
-    pub fn info(&self) -> Arc<PodInfo> {
+    pub(crate) fn info(&self) -> Arc<PodInfo> {
         let object = self.object();
         Arc::new(PodInfo::new(Arc::clone(object.get::<Pod>().unwrap())))
     }
 }
 
-pub fn snapshot(nodes: &[NodeFixture], pods: &[PodFixture]) -> Snapshot {
+pub(crate) fn snapshot(nodes: &[NodeFixture], pods: &[PodFixture]) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for node in nodes {
         snapshot.set_node(node.object());
@@ -149,18 +149,18 @@ pub fn object(kind: Kind, value: Value) -> Object {
     Object::from_value(kind, value, &mut Vec::new()).unwrap()
 }
 
-pub fn stream() -> Stream {
+pub(crate) fn stream() -> Stream {
     Seed(1).stream("test")
 }
 
 /// Schedules a Pod with the default profile.
-pub fn place(snapshot: &Snapshot, pod: &PodFixture) -> Result<Placement, String> {
+pub(crate) fn place(snapshot: &Snapshot, pod: &PodFixture) -> Result<Placement, String> {
     let outcome = attempt(snapshot, pod);
     outcome.map_err(|(message, _)| message)
 }
 
 /// The message of an unschedulable Pod, or the node.
-pub fn message(snapshot: &Snapshot, pod: &PodFixture) -> String {
+pub(crate) fn message(snapshot: &Snapshot, pod: &PodFixture) -> String {
     place(snapshot, pod)
         .map_or_else(|message| message, |placement| format!("placed on {}", placement.node))
 }

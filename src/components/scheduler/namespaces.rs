@@ -32,7 +32,7 @@ impl Namespaces {
         }
     }
 
-    pub fn remove(&mut self, name: &str) {
+    pub(crate) fn remove(&mut self, name: &str) {
         self.labels.remove(name);
         self.epoch += 1;
     }

@@ -48,14 +48,14 @@ impl NodeInfo {
         Self { name, ..Self::default() }
     }
 
-    pub fn set_node(&mut self, node: Arc<Node>) {
+    pub(crate) fn set_node(&mut self, node: Arc<Node>) {
         self.allocatable =
             Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
         self.is_unschedulable = node.is_unschedulable();
         self.node = Some(node);
     }
 
-    pub fn add_pod(&mut self, pod: Arc<PodInfo>) {
+    pub(crate) fn add_pod(&mut self, pod: Arc<PodInfo>) {
         self.requested.add(&pod.demand.requests);
         self.non_zero.milli_cpu =
             self.non_zero.milli_cpu.wrapping_add(pod.demand.non_zero.milli_cpu);
@@ -65,7 +65,7 @@ impl NodeInfo {
     }
 
     /// Returns the Pod if it was on this node.
-    pub fn remove_pod(&mut self, uid: &str) -> Option<Arc<PodInfo>> {
+    pub(crate) fn remove_pod(&mut self, uid: &str) -> Option<Arc<PodInfo>> {
         let index = self.pods.iter().position(|pod| &*pod.uid == uid)?;
         let pod = self.pods.swap_remove(index);
         self.demands.swap_remove(index);
@@ -76,7 +76,7 @@ impl NodeInfo {
         Some(pod)
     }
 
-    pub fn replace_pod(&mut self, before: &Arc<PodInfo>, pod: Arc<PodInfo>) {
+    pub(crate) fn replace_pod(&mut self, before: &Arc<PodInfo>, pod: Arc<PodInfo>) {
         match self.pods.iter().position(|other| Arc::ptr_eq(other, before)) {
             // The Pod moves to the end here too, so that the order does not depend on whether its
             // demand was shared.
@@ -94,7 +94,7 @@ impl NodeInfo {
     }
 
     #[must_use]
-    pub fn taints(&self) -> &[Taint] {
+    pub(crate) fn taints(&self) -> &[Taint] {
         self.node.as_ref().map_or(&[], |node| node.taints())
     }
 
@@ -112,7 +112,7 @@ impl NodeInfo {
 
     /// Region and zone. Source: `component-helpers/node/topology/helpers.go`, `GetZoneKey`.
     #[must_use]
-    pub fn zone(&self) -> String {
+    pub(crate) fn zone(&self) -> String {
         let zone = self.first_label([well_known::ZONE_LABEL, well_known::BETA_ZONE_LABEL]);
         let region = self.first_label([well_known::REGION_LABEL, well_known::BETA_REGION_LABEL]);
         format!("{region}/{zone}")

@@ -50,7 +50,7 @@ impl PodInfo {
     }
 
     #[must_use]
-    pub fn namespace(&self) -> &str {
+    pub(crate) fn namespace(&self) -> &str {
         self.pod.metadata.namespace()
     }
 
@@ -61,18 +61,18 @@ impl PodInfo {
 
     /// As `namespace/name`.
     #[must_use]
-    pub fn full_name(&self) -> String {
+    pub(crate) fn full_name(&self) -> String {
         format!("{}/{}", self.namespace(), self.name())
     }
 
     /// Empty if there is none.
     #[must_use]
-    pub fn nominated_node(&self) -> &str {
+    pub(crate) fn nominated_node(&self) -> &str {
         self.pod.status.nominated_node().unwrap_or_default()
     }
 
     #[must_use]
-    pub fn scheduler_name(&self) -> &str {
+    pub(crate) fn scheduler_name(&self) -> &str {
         self.pod.spec.scheduler_name.as_deref().unwrap_or("default-scheduler")
     }
 }

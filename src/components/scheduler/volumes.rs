@@ -48,7 +48,7 @@ impl Volumes {
         }
     }
 
-    pub fn remove(&mut self, object: &Object) {
+    pub(crate) fn remove(&mut self, object: &Object) {
         let name: Arc<str> = object.name().into();
         match object.kind() {
             Kind::PersistentVolumeClaim => {
@@ -74,7 +74,7 @@ impl Volumes {
     }
 
     #[must_use]
-    pub fn volume(&self, name: &str) -> Option<&Arc<PersistentVolume>> {
+    pub(crate) fn volume(&self, name: &str) -> Option<&Arc<PersistentVolume>> {
         self.volumes.get(name)
     }
 
@@ -85,18 +85,18 @@ impl Volumes {
 
     /// The highest number of volumes per driver.
     #[must_use]
-    pub fn limits(&self, node: &str) -> &[(String, i64)] {
+    pub(crate) fn limits(&self, node: &str) -> &[(String, i64)] {
         self.limits.get(node).map_or(&[], Vec::as_slice)
     }
 
     #[must_use]
-    pub fn has_limits(&self) -> bool {
+    pub(crate) fn has_limits(&self) -> bool {
         self.limits.values().any(|limits| !limits.is_empty())
     }
 
     /// The volumes that a claim could be bound to: available ones, and those that are reserved for
     /// it. Ordered by name.
-    pub fn open_to<'a>(
+    pub(crate) fn open_to<'a>(
         &'a self,
         claim: &'a PersistentVolumeClaim,
     ) -> impl Iterator<Item = &'a Arc<PersistentVolume>> {
@@ -110,7 +110,7 @@ impl Volumes {
     }
 
     /// Reserves a volume for a claim.
-    pub fn assume(&mut self, volume: &str, claim: &PersistentVolumeClaim) {
+    pub(crate) fn assume(&mut self, volume: &str, claim: &PersistentVolumeClaim) {
         let owner = (claim.metadata.namespace().into(), claim.metadata.name().into());
         self.assumed.insert(volume.into(), owner);
     }

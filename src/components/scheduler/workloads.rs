@@ -42,7 +42,7 @@ impl Workloads {
         self.epoch += u64::from(is_new);
     }
 
-    pub fn remove(&mut self, object: &Object) {
+    pub(crate) fn remove(&mut self, object: &Object) {
         let name: Name = (object.namespace().into(), object.name().into());
         match object.kind() {
             Kind::Service => {
@@ -58,7 +58,7 @@ impl Workloads {
     /// The selector for all Pods that belong together with this one, according to its Services and
     /// its controller. Empty if there are none.
     #[must_use]
-    pub fn selector_of(&self, pod: &Pod) -> Selector {
+    pub(crate) fn selector_of(&self, pod: &Pod) -> Selector {
         let namespace: Arc<str> = pod.metadata.namespace().into();
         let labels = pod.metadata.label_map();
 

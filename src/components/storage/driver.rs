@@ -58,7 +58,7 @@ impl Driver {
 
     /// The add-on that installs it.
     #[must_use]
-    pub const fn addon(self) -> Option<&'static str> {
+    pub(crate) const fn addon(self) -> Option<&'static str> {
         match self {
             Self::BuiltIn => None,
             Self::GcePd => Some("gce-pd-csi"),

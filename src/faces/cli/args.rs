@@ -15,7 +15,7 @@ use super::value_parsers::{addon_parser, duration, size, timed_signal};
 
 /// Arguments of `play`.
 #[derive(Debug, Args)]
-pub struct Play {
+pub(crate) struct Play {
     /// A lesson, an experiment, a failure to inject (such as pending), a scenario file, manifests,
     /// lab (the default), sandbox or empty-sandbox. You can also generate an exercise, where each
     /// number N gives a different one: a short exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
@@ -213,7 +213,7 @@ pub enum Dialect {
 
 impl Dialect {
     #[must_use]
-    pub fn to_shell_dialect(self) -> script::Dialect {
+    pub(crate) fn to_shell_dialect(self) -> script::Dialect {
         match self {
             Self::Dash => script::Dialect::Dash,
             Self::Bash => script::Dialect::Bash,
@@ -321,7 +321,7 @@ pub struct Trace {
 
 /// Arguments of `proxies`.
 #[derive(Debug, Args)]
-pub struct Proxies {
+pub(crate) struct Proxies {
     /// The number of Services. Separate several numbers with commas to compare them.
     #[arg(long, value_delimiter = ',', default_value = "10,1000,10000", value_parser = clap::value_parser!(u64).range(1..=100_000))]
     pub services: Vec<u64>,
@@ -335,7 +335,7 @@ pub struct Proxies {
 
 /// Arguments of `shot`.
 #[derive(Debug, Args)]
-pub struct Shot {
+pub(crate) struct Shot {
     /// A built-in scenario or a scenario file [default: the home screen].
     pub scenario: Option<String>,
     /// Simulated time to wait before typing the keys.
@@ -358,7 +358,7 @@ pub struct Shot {
 
 /// Arguments of `serve`.
 #[derive(Debug, Args)]
-pub struct Serve {
+pub(crate) struct Serve {
     /// A built-in scenario or a scenario file [default: an empty cluster].
     pub scenario: Option<String>,
     /// The number of nodes in the empty cluster.
@@ -439,7 +439,7 @@ pub enum Format {
 
 /// The cluster that `serve` begins with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Like {
+pub(crate) enum Like {
     /// Ready for tutorials: CoreDNS, a default StorageClass, NetworkPolicy enforcement and
     /// placeholders for unknown images.
     Kind,

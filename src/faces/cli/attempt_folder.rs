@@ -93,7 +93,7 @@ impl AttemptFolder {
 
     /// The folder `attempts`, with notes about crashes beside it.
     #[must_use]
-    pub fn in_data_folder(data: &Path) -> Self {
+    pub(crate) fn in_data_folder(data: &Path) -> Self {
         let mut attempts = Self::new(data.join("attempts"));
         attempts.notes = Some(CrashNotes::in_data_folder(data));
         attempts
@@ -128,7 +128,7 @@ impl AttemptFolder {
     }
 
     #[must_use]
-    pub fn latest_path(&self, lesson: &str) -> Option<PathBuf> {
+    pub(crate) fn latest_path(&self, lesson: &str) -> Option<PathBuf> {
         self.latest_file(lesson).map(|file| file.path)
     }
 

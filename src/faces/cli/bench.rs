@@ -44,7 +44,7 @@ struct Measurement {
 ///
 /// # Errors
 /// When no such cluster can be built, or the Pods never all run.
-pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
     if args.pods > PODS_MAX {
         let message =
             format!("--pods: no cluster can hold {} Pods; the maximum is {PODS_MAX}", args.pods);

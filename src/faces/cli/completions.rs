@@ -1,7 +1,5 @@
 //! `podlab completions`: the completion script of a shell.
 
-use std::io::Write;
-
 use clap::builder::PossibleValuesParser;
 use clap::{Command, CommandFactory};
 use clap_complete::Shell;
@@ -14,11 +12,6 @@ use super::command_line::CommandLine;
 /// Their first argument may be the name of a scenario.
 const TAKE_SCENARIOS: [&str; 9] =
     ["play", "run", "lint", "test", "serve", "shot", "handout", "classroom", "web"];
-
-/// Prints the script, and cannot tell whether the write has failed.
-pub fn completions(shell: Shell, out: &mut dyn Write) {
-    drop(out.write_all(script(shell).as_bytes()));
-}
 
 pub(crate) fn script(shell: Shell) -> String {
     let places = [catalog::LAB, catalog::HARDEN, "sandbox", catalog::EMPTY_SANDBOX];

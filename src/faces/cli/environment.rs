@@ -37,7 +37,7 @@ fn locale() -> Option<String> {
 
 /// The language that the locale variables ask for.
 #[must_use]
-pub fn language() -> Language {
+pub(crate) fn language() -> Language {
     Language::from_tag(&locale().unwrap_or_default())
 }
 
@@ -62,7 +62,7 @@ fn language_tag() -> Option<LanguageTag> {
 
 /// Whether the locale variables name a language other than English.
 #[must_use]
-pub fn is_chinese() -> bool {
+pub(crate) fn is_chinese() -> bool {
     language() != Language::English
 }
 
@@ -76,7 +76,7 @@ pub(crate) fn runtime_folder() -> PathBuf {
 
 /// Where progress, attempts and own lessons are kept: the user's data folder, or `PODLAB_DATA`.
 #[must_use]
-pub fn data_folder() -> Option<PathBuf> {
+pub(crate) fn data_folder() -> Option<PathBuf> {
     if let Some(folder) = variable("PODLAB_DATA").filter(|folder| !folder.is_empty()) {
         return Some(PathBuf::from(folder));
     }
@@ -109,7 +109,7 @@ pub fn shell() -> String {
 
 /// The user's editor with its arguments, chosen as kubectl does.
 #[must_use]
-pub fn editor() -> String {
+pub(crate) fn editor() -> String {
     let chosen = ["KUBE_EDITOR", "EDITOR"]
         .into_iter()
         .filter_map(variable)

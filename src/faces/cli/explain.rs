@@ -42,7 +42,7 @@ On its own:     podlab break pending";
 /// Arguments of `explain`.
 #[derive(Debug, clap::Args)]
 #[command(arg_required_else_help = true)]
-pub struct Explain {
+pub(crate) struct Explain {
     /// What to list.
     #[arg(value_enum)]
     pub topic: Topic,
@@ -65,7 +65,7 @@ pub enum Topic {
 
 /// # Errors
 /// When the output is closed.
-pub fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
     let sections = match args.topic {
         Topic::Goals => vec![
             (GOALS, reference::goals()),

@@ -26,7 +26,7 @@ impl Failure {
     }
 
     #[must_use]
-    pub fn exit_code(&self) -> u8 {
+    pub(crate) fn exit_code(&self) -> u8 {
         match self {
             Self::Input(_) => BAD_INPUT,
             Self::NotMet(_) | Self::Io(_) => NOT_MET,

@@ -8,7 +8,7 @@ use podlab_printers::tabwriter::TableWriter;
 use super::args::{Format, List};
 use super::failure::Failure;
 
-pub fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
     match args.output {
         Format::Json => {
             let text = serde_json::to_string_pretty(&rows()).expect("rows are plain text");

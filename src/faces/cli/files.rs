@@ -15,7 +15,7 @@ const LINKS_MAX: usize = 40;
 pub(super) const STDIN: &str = "STDIN";
 
 /// The text of a file in UTF-8 or UTF-16, without its byte order mark. An error names the file.
-pub fn read_text(path: &Path) -> anyhow::Result<String> {
+pub(crate) fn read_text(path: &Path) -> anyhow::Result<String> {
     decode(&path.display().to_string(), &read_bytes(path)?)
 }
 
@@ -70,7 +70,7 @@ pub(super) fn too_large() -> io::Error {
 
 /// Writes atomically a file that the user edits or passes on: it keeps its permissions, and a link
 /// to it stays a link.
-pub fn write_shared(path: &Path, text: &str) -> anyhow::Result<()> {
+pub(crate) fn write_shared(path: &Path, text: &str) -> anyhow::Result<()> {
     write_shared_bytes(path, text.as_bytes())
 }
 
@@ -171,7 +171,7 @@ pub fn folder_of(path: &Path) -> &Path {
 
 /// Writes a temporary file and renames it, so that a reader never sees half of the contents. Only
 /// its owner may read the file.
-pub fn write_atomically(path: &Path, bytes: &[u8]) -> io::Result<()> {
+pub(crate) fn write_atomically(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let path = link_target(path);
     let mut file = tempfile::NamedTempFile::new_in(folder_of(&path))?;
     file.write_all(bytes)?;

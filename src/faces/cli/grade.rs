@@ -27,7 +27,7 @@ const VERSIONS_DIFFER: &str = "these attempts contain different versions of the 
 const UNVERIFIABLE: &str = "an earlier podlab generated this scenario, so it cannot be verified";
 
 #[derive(Debug, clap::Args)]
-pub struct GradeArgs {
+pub(crate) struct GradeArgs {
     /// Attempt files, or folders that contain them [default: your own attempts].
     #[arg(value_name = "FILE|FOLDER")]
     pub paths: Vec<PathBuf>,
@@ -55,7 +55,7 @@ pub enum Format {
     Html,
 }
 
-pub fn grade(
+pub(crate) fn grade(
     args: &GradeArgs,
     language: Option<Language>,
     out: &mut dyn Write,

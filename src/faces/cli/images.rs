@@ -28,7 +28,7 @@ pub struct Images {
 
 /// # Errors
 /// When the scenario does not load, or no image matches.
-pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
     let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let catalogue = scenario.image_catalogue().map_err(Failure::input)?;
 

@@ -119,9 +119,9 @@ use console::{Console, Stream};
 use failure::{Failure, tell};
 
 /// Exit code for a goal that was not reached or a check that failed.
-pub const NOT_MET: u8 = 1;
+pub(crate) const NOT_MET: u8 = 1;
 /// Exit code for input that cannot be used.
-pub const BAD_INPUT: u8 = 2;
+pub(crate) const BAD_INPUT: u8 = 2;
 
 /// The stack of a thread that simulates. The limits on nesting in scripts and expressions assume that
 /// of Linux and macOS, and Windows gives the main thread 1 MiB.

@@ -16,7 +16,7 @@ use super::kubeconfig::Kubeconfig;
 
 /// Starts the API server on first use.
 #[derive(Default)]
-pub struct LocalHost {
+pub(crate) struct LocalHost {
     server: Option<EmbeddedApiServer>,
 }
 

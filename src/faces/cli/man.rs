@@ -29,7 +29,7 @@ Use colours even when writing to a pipe or a file, unless this is 0 or NO_COLOR 
 "#;
 
 /// One page with a section for each command. clap_mangen alone would refer to a page of each.
-pub fn man(out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn man(out: &mut dyn Write) -> io::Result<()> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
 

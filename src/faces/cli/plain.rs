@@ -31,7 +31,7 @@ struct LinePlayer<'o> {
 }
 
 /// Plays until `quit` or the end of the input.
-pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;

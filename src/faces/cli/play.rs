@@ -70,7 +70,7 @@ pub struct Options {
 ///
 /// # Errors
 /// When there is no terminal.
-pub fn home(folders: &[PathBuf], language: Option<LanguageTag>) -> Result<u8, Failure> {
+pub(crate) fn home(folders: &[PathBuf], language: Option<LanguageTag>) -> Result<u8, Failure> {
     needs_terminal()?;
     let mut app = learners_app(options(1, 1.0, language), folders, None)?;
     computer::download_with(&mut app, Downloads::new(FetchOptions::default()).in_background());
@@ -82,7 +82,7 @@ pub fn home(folders: &[PathBuf], language: Option<LanguageTag>) -> Result<u8, Fa
 ///
 /// # Errors
 /// When there is no terminal or no such scenario.
-pub fn play(
+pub(crate) fn play(
     args: &args::Play,
     language: Option<LanguageTag>,
     out: &mut dyn Write,

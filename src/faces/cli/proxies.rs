@@ -17,7 +17,7 @@ use super::failure::Failure;
 ///
 /// # Errors
 /// When it cannot be written.
-pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure> {
     let hop = SimDuration::from_micros(Delays::default().network);
     let sizes = args
         .services

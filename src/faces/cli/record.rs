@@ -25,7 +25,7 @@ pub struct Record {
 
 /// # Errors
 /// When the app cannot start, or nothing was added to the file.
-pub fn record(
+pub(crate) fn record(
     args: &Record,
     language: Option<LanguageTag>,
     out: &mut dyn Write,

@@ -17,7 +17,7 @@ pub struct Replay {
     pub at: Option<SimDuration>,
 }
 
-pub fn replay(args: &Replay, language: Option<LanguageTag>) -> Result<u8, Failure> {
+pub(crate) fn replay(args: &Replay, language: Option<LanguageTag>) -> Result<u8, Failure> {
     let attempt = attempt_file::find(args.attempt.as_deref())?;
     if let Some(at) = args.at.filter(|at| *at > attempt.duration()) {
         return Err(Failure::input(format!(

@@ -41,7 +41,7 @@ const DISK_MICROS: u64 = 200;
 /// # Errors
 /// When there is no such scenario, the cluster cannot be built, the address cannot be had or the
 /// kubeconfig not be written.
-pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut scenario = scenario(args)?;
     let signing_key = token_key::generate()?;
     Arc::make_mut(&mut scenario).edit(|spec| spec.cluster.signing_key = Some(signing_key));

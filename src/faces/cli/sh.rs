@@ -18,7 +18,7 @@ const WORKSTATION_TOOLS: [&str; 3] = ["kubectl", "k", "helm"];
 ///
 /// # Errors
 /// When there is no script, or it cannot be read.
-pub fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
     let script = script(args)?;
     let events = script.run().map_err(Failure::input)?;
     for event in &events {

@@ -19,7 +19,7 @@ use super::{environment, files, sources};
 
 /// Arguments of `shot`.
 #[derive(Debug, clap::Args)]
-pub struct Capture {
+pub(crate) struct Capture {
     #[command(flatten)]
     shot: args::Shot,
     /// After the keys, play this script with time running, and save it as an animated .svg. Each
@@ -90,19 +90,6 @@ fn screenshot(args: &args::Shot, language: Option<LanguageTag>) -> Result<Screen
         language: language.unwrap_or_default().own_words(),
         theme: Theme { colours, glyphs: Glyphs::Unicode },
     })
-}
-
-/// Saves a screen.
-///
-/// # Errors
-/// When there is no such scenario or key, the file's ending is unknown, or the file cannot be
-/// written.
-pub fn shot(
-    args: &args::Shot,
-    language: Option<LanguageTag>,
-    out: &mut dyn Write,
-) -> Result<u8, Failure> {
-    still(args, None, language, out)
 }
 
 fn still(

@@ -338,7 +338,7 @@ pub(super) fn lesson_files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 ///
 /// # Errors
 /// When a path does not exist or a folder holds no scenario.
-pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+pub(crate) fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     files_ending_in(paths, &["yaml", "yml"])
 }
 
@@ -347,7 +347,7 @@ pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 ///
 /// # Errors
 /// When there is none.
-pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
+pub(crate) fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
     if let Some(course) = course_folder::load(folder)? {
         return Ok(course.lessons.into_iter().map(Ok).collect());
     }
@@ -387,7 +387,7 @@ pub(super) fn offers_lessons(path: &Path) -> bool {
 
 /// The lessons in `lessons` of the data folder, which need not exist.
 #[must_use]
-pub fn own_lessons() -> Vec<Result<Arc<Scenario>, Failure>> {
+pub(crate) fn own_lessons() -> Vec<Result<Arc<Scenario>, Failure>> {
     environment::data_folder()
         .and_then(|data| lessons_in(&data.join("lessons")).ok())
         .unwrap_or_default()

@@ -25,7 +25,7 @@ use super::{NOT_MET, course_folder, sources, test_why};
 
 /// All arguments of `test`.
 #[derive(Debug, clap::Args)]
-pub struct TestArgs {
+pub(crate) struct TestArgs {
     #[command(flatten)]
     pub test: Test,
     #[command(flatten)]

@@ -20,7 +20,7 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 ///
 /// # Errors
 /// When the scenario, the sender or the target cannot be used, or a command of `--after` fails.
-pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let Some(target) = Target::parse(&args.target) else {
         let text = &args.target;
         return Err(Failure::input(format!(

@@ -38,7 +38,7 @@ pub struct Watch {
 
 /// # Errors
 /// When there is no terminal, or the file does not load at the start.
-pub fn watch(
+pub(crate) fn watch(
     args: &Watch,
     step: Option<NonZeroUsize>,
     language: Option<LanguageTag>,

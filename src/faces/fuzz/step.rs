@@ -8,7 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::{Command, CommandError, fault_syntax};
 use podlab_session::workstation::TERMINALS_MAX;
-use podlab_tui::screenshot::Keys;
+use podlab_tui::capture::screenshot::Keys;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {

@@ -41,8 +41,8 @@ pub mod widget;
 
 pub use app::App;
 pub use app::author_pane;
-pub use capture::screenshot::{Screenshot, ScreenshotError, screenshot};
-pub use capture::{picture, screenshot};
+pub use capture::picture;
+pub use capture::screenshot::{Screenshot, ScreenshotError};
 pub use matrix::print::print_picture;
 pub use screen::ui_command::UiCommand;
 

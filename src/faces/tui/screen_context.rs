@@ -39,7 +39,7 @@ impl<'a> ScreenContext<'a> {
     }
 
     #[must_use]
-    pub fn style(&self, meaning: Meaning) -> Style {
+    pub(crate) fn style(&self, meaning: Meaning) -> Style {
         self.theme.style(meaning)
     }
 

@@ -97,7 +97,7 @@ impl Theme {
     }
 
     #[must_use]
-    pub fn style(&self, meaning: Meaning) -> Style {
+    pub(crate) fn style(&self, meaning: Meaning) -> Style {
         match meaning {
             Meaning::Text | Meaning::Input => self.foreground(INK),
             Meaning::Muted => self.foreground(GREY),
@@ -176,7 +176,7 @@ impl Theme {
 
     /// A style in a selected row. With few colours only the selection is shown.
     #[must_use]
-    pub fn on_selected(&self, style: Style) -> Style {
+    pub(crate) fn on_selected(&self, style: Style) -> Style {
         let selected = self.style(Meaning::Selected);
         match self.colours {
             Colours::True | Colours::Indexed => style.patch(Style { fg: style.fg, ..selected }),
@@ -259,7 +259,7 @@ impl Theme {
 
     /// The symbol of a meaning, one column wide.
     #[must_use]
-    pub fn symbol(&self, meaning: Meaning) -> &'static str {
+    pub(crate) fn symbol(&self, meaning: Meaning) -> &'static str {
         self.symbols().symbol(meaning)
     }
 
@@ -278,7 +278,7 @@ impl Theme {
 
     /// One of two texts, depending on the character set.
     #[must_use]
-    pub fn pick(&self, unicode: &'static str, ascii: &'static str) -> &'static str {
+    pub(crate) fn pick(&self, unicode: &'static str, ascii: &'static str) -> &'static str {
         self.symbols().pick(unicode, ascii)
     }
 }

@@ -18,7 +18,7 @@ use podlab_scenario::{LoadError, Scenario, decode, load};
 /// ```
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct ClusterFile {
+pub(crate) struct ClusterFile {
     pub nodes: Vec<NodeLine>,
     /// Add-ons to install: `[metrics-server]`.
     #[serde(default)]
@@ -28,7 +28,7 @@ pub struct ClusterFile {
 /// A group of identical nodes.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct NodeLine {
+pub(crate) struct NodeLine {
     /// With a count, the nodes are NAME-1 to NAME-N; without, there is one and this is its name.
     #[serde(default = "default_name")]
     pub name: String,

@@ -26,7 +26,7 @@ const PROBES: [(&str, ComponentName, u16, &str); 3] = [
 ];
 
 #[must_use]
-pub fn matches_path(target: &ResourcePath) -> bool {
+pub(crate) fn matches_path(target: &ResourcePath) -> bool {
     (target.group.as_str(), target.version.as_str(), target.resource.as_str())
         == ("", "v1", "componentstatuses")
         && target.subresource.is_empty()

@@ -11,14 +11,15 @@ use podlab_model::{Kind, schema};
 use super::discovery::Resource;
 use super::openapi::{self, Documents};
 
-pub use podlab_cluster::discovery::{Document, custom_kinds, find, resolve_kind};
+pub use podlab_cluster::discovery::{Document, find};
+pub(crate) use podlab_cluster::discovery::{custom_kinds, resolve_kind};
 
 const JSON: &str = "application/json";
 
 /// The OpenAPI document at `path`, if any. `custom` lists the custom kinds. The first call builds
 /// all documents and is slow.
 #[must_use]
-pub fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> {
+pub(crate) fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> {
     let path = path.trim_matches('/');
     let (bytes, content_type) = match path {
         "openapi/v2" if accept.contains(openapi::SWAGGER_PROTOBUF) => (

@@ -36,7 +36,7 @@ pub enum ClientEvent {
 }
 
 /// The multiplexing protocol and its state.
-pub enum Framing {
+pub(crate) enum Framing {
     /// SPDY/3.1, bare or in a WebSocket.
     Spdy {
         reader: Box<Reader>,
@@ -50,18 +50,18 @@ pub enum Framing {
 
 impl Framing {
     #[must_use]
-    pub fn spdy() -> Self {
+    pub(crate) fn spdy() -> Self {
         Self::Spdy { reader: Box::default(), writer: Writer::default(), waiting: BTreeMap::new() }
     }
 
     /// Whether the WebSocket is closed when all connections are.
     #[must_use]
-    pub fn ends_with_its_connections(&self) -> bool {
+    pub(crate) fn ends_with_its_connections(&self) -> bool {
         matches!(self, Self::Channels(_))
     }
 
     /// Queues the initial messages and returns the connections that are open from the start.
-    pub fn handshake(&self, out: &mut Vec<Vec<u8>>) -> Vec<ClientEvent> {
+    pub(crate) fn handshake(&self, out: &mut Vec<Vec<u8>>) -> Vec<ClientEvent> {
         let Self::Channels(ports) = self else { return Vec::new() };
 
         let mut opened = Vec::new();
@@ -77,7 +77,7 @@ impl Framing {
     }
 
     /// Decodes a client message; immediate protocol replies are appended to `out`.
-    pub fn decode(
+    pub(crate) fn decode(
         &mut self,
         bytes: &[u8],
         out: &mut Vec<Vec<u8>>,
@@ -116,7 +116,7 @@ impl Framing {
     }
 
     /// Appends data for a stream to `out`; `is_ended` closes the stream.
-    pub fn encode(&self, stream: u32, bytes: &[u8], is_ended: bool, out: &mut Vec<Vec<u8>>) {
+    pub(crate) fn encode(&self, stream: u32, bytes: &[u8], is_ended: bool, out: &mut Vec<Vec<u8>>) {
         match self {
             Self::Spdy { .. } => out.push(Writer::data(stream, bytes, is_ended)),
             // The channel protocol cannot signal the end of a stream.

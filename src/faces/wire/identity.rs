@@ -21,7 +21,7 @@ use super::crypto;
 pub const ADMIN: &str = "kubernetes-admin";
 /// Its groups. Source: kubeadm puts it into `kubeadm:cluster-admins`; `system:masters` is what
 /// `super-admin.conf` has, and needs no binding.
-pub const ADMIN_GROUPS: [&str; 2] = ["system:masters", "system:authenticated"];
+pub(crate) const ADMIN_GROUPS: [&str; 2] = ["system:masters", "system:authenticated"];
 
 /// The credentials of one run.
 pub struct Identity {

@@ -52,7 +52,8 @@ pub mod upgrade;
 pub mod users;
 mod wall_clock;
 
-pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query, rendering};
+pub(crate) use podlab_apiserver::endpoints::rendering;
+pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query};
 
 #[cfg(test)]
 podlab_guests::link!();

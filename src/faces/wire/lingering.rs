@@ -21,7 +21,7 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(5);
 const LINGER_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// A stream whose shutdown is a lingering close.
-pub struct Lingering<S> {
+pub(crate) struct Lingering<S> {
     stream: S,
     closing: Option<Closing>,
 }
@@ -33,7 +33,7 @@ struct Closing {
 }
 
 impl<S> Lingering<S> {
-    pub fn new(stream: S) -> Self {
+    pub(crate) fn new(stream: S) -> Self {
         Self { stream, closing: None }
     }
 }

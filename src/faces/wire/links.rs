@@ -23,7 +23,7 @@ const ATTRIBUTES: [&str; 14] = [
 
 /// Puts `prefix` in front of an absolute path. `//host/path` leads to another server, and stays.
 #[must_use]
-pub fn rewrite_url(url: &str, prefix: &str) -> String {
+pub(crate) fn rewrite_url(url: &str, prefix: &str) -> String {
     if url.starts_with('/') && !url.starts_with("//") && !url.starts_with(prefix) {
         format!("{prefix}{url}")
     } else {
@@ -32,7 +32,7 @@ pub fn rewrite_url(url: &str, prefix: &str) -> String {
 }
 
 #[must_use]
-pub fn rewrite_html(page: &str, prefix: &str) -> String {
+pub(crate) fn rewrite_html(page: &str, prefix: &str) -> String {
     let mut result = String::new();
     let mut in_tag = false;
     let mut starts_with_url = false;

@@ -11,7 +11,12 @@ use super::session_channel::Call;
 use super::transport::Transport;
 
 /// Sends the log until it ends or the client disconnects.
-pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk, is_base64: bool) {
+pub(crate) async fn relay(
+    mut socket: WebSocket,
+    mut call: Call,
+    mut chunk: StreamChunk,
+    is_base64: bool,
+) {
     loop {
         let message = if is_base64 {
             Message::text(STANDARD.encode(&chunk.stdout))

@@ -18,7 +18,7 @@ use super::session_channel::SessionSender;
 const KUBELET_PORT: u16 = 10250;
 
 #[must_use]
-pub fn matches_path(target: &ResourcePath) -> bool {
+pub(crate) fn matches_path(target: &ResourcePath) -> bool {
     target.group.is_empty()
         && target.version == "v1"
         && target.subresource == "proxy"

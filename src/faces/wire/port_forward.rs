@@ -63,7 +63,7 @@ enum State {
 
 /// Runs a port-forward until the client disconnects or, with channel framing, all connections are
 /// closed.
-pub async fn relay(transport: impl Into<Transport>, call: Call, framing: Framing) {
+pub(crate) async fn relay(transport: impl Into<Transport>, call: Call, framing: Framing) {
     let mut transport = transport.into();
     let mut tunnel = Tunnel { call, framing, connections: SortedMap::new(), out: Vec::new() };
     tunnel.start();

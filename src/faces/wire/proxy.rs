@@ -19,7 +19,7 @@ use super::session_channel::{Call, SessionSender};
 use super::{http1, links, reply, users};
 
 #[must_use]
-pub fn matches_path(target: &ResourcePath) -> bool {
+pub(crate) fn matches_path(target: &ResourcePath) -> bool {
     target.group.is_empty()
         && target.version == "v1"
         && target.subresource == "proxy"
@@ -154,7 +154,7 @@ pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Bod
 
 /// Builds the request for the backend, without the `Authorization` and connection-level headers.
 #[must_use]
-pub fn forwarded_request(
+pub(crate) fn forwarded_request(
     method: &Method,
     uri: &Uri,
     headers: &axum::http::HeaderMap,

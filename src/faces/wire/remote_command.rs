@@ -20,7 +20,7 @@ const MESSAGE_MAX: usize = 32 * 1024;
 
 /// What the error channel carries at the end.
 #[derive(Clone, Copy, Debug)]
-pub enum StatusFormat {
+pub(crate) enum StatusFormat {
     /// Before protocol v4: the message of a failure, and nothing on success.
     Text,
     Json,
@@ -35,7 +35,7 @@ struct TerminalSize {
 }
 
 /// Relays data in both directions until the command exits or the client disconnects.
-pub async fn relay(
+pub(crate) async fn relay(
     socket: WebSocket,
     call: Call,
     first: Result<StreamChunk, Box<Status>>,

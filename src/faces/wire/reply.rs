@@ -25,7 +25,7 @@ const GZIP_MIN: usize = 128 * 1024;
 
 /// The properties of a request that determine the form of its response.
 #[derive(Clone, Copy, Debug)]
-pub struct ResponseOptions {
+pub(crate) struct ResponseOptions {
     pub accept: Accept,
     pub rendering: Rendering,
     pub accepts_gzip: bool,
@@ -44,7 +44,7 @@ impl ResponseOptions {
 }
 
 /// An invalid header value is skipped.
-pub fn append_header(response: &mut Response<Body>, name: &'static str, value: &str) {
+pub(crate) fn append_header(response: &mut Response<Body>, name: &'static str, value: &str) {
     if let Ok(value) = HeaderValue::from_str(value) {
         response.headers_mut().append(HeaderName::from_static(name), value);
     }
@@ -65,7 +65,7 @@ pub fn document(
 
 /// Large bodies are gzipped if the client accepts it.
 #[must_use]
-pub fn from_bytes(
+pub(crate) fn from_bytes(
     code: u16,
     content_type: &str,
     bytes: Vec<u8>,
@@ -105,7 +105,7 @@ pub fn status(status: &Status, encoding: Encoding) -> Response<Body> {
 
 /// The response to a completed, non-streaming request.
 #[must_use]
-pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Response<Body> {
+pub(crate) fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Response<Body> {
     let api_response = match outcome {
         Ok(api_response) => api_response,
         Err(rejection) => return status(rejection, options.accept.encoding),
@@ -128,7 +128,7 @@ fn add_warnings(response: &mut Response<Body>, warnings: &[Arc<str>]) {
 
 /// Streams watch events, one JSON document per line, until either side closes.
 #[must_use]
-pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
+pub(crate) fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
     // When the client disconnects, the stream is dropped with its `Call`, which ends the watch.
     let lines = stream::unfold((call, true), move |(mut call, mut is_first)| async move {
         let reply = call.next().await?;
@@ -169,7 +169,7 @@ fn write_event_line(bytes: &mut Vec<u8>, value: &Value) {
 
 /// Streams log output, starting with `first`.
 #[must_use]
-pub fn log(first: &[u8], is_over: bool, call: Call) -> Response<Body> {
+pub(crate) fn log(first: &[u8], is_over: bool, call: Call) -> Response<Body> {
     let initial = (!first.is_empty()).then(|| Bytes::copy_from_slice(first));
     let lines =
         stream::unfold((initial, call, is_over), |(initial, mut call, is_over)| async move {

@@ -59,7 +59,7 @@ pub fn open() -> (SessionSender, SessionReceiver) {
 
 impl SessionSender {
     /// Sends an API request; `None` if the session has ended.
-    pub async fn call(&self, request: Request) -> Option<Call> {
+    pub(crate) async fn call(&self, request: Request) -> Option<Call> {
         let (reply_sender, replies) = mpsc::channel(BACKLOG_MAX);
         let (id_sender, id) = oneshot::channel();
         let message = SessionRequest::Call {
@@ -94,7 +94,7 @@ impl SessionSender {
 
 impl Call {
     /// The next reply; `None` after the last one, or if the reader was too slow.
-    pub async fn next(&mut self) -> Option<ExternalMessage> {
+    pub(crate) async fn next(&mut self) -> Option<ExternalMessage> {
         let reply = self.replies.recv().await;
         self.is_finished |= reply.as_ref().is_none_or(is_last);
         reply
@@ -102,7 +102,7 @@ impl Call {
 
     /// The session's ID for this call.
     #[must_use]
-    pub fn id(&self) -> u64 {
+    pub(crate) fn id(&self) -> u64 {
         self.id
     }
 
@@ -150,7 +150,7 @@ impl SessionReceiver {
 
     /// Waits up to `timeout` for a request. `before` brings the session up to date before the
     /// request is handled. Returns `false` once all senders are dropped.
-    pub fn wait(
+    pub(crate) fn wait(
         &mut self,
         session: &mut Session,
         timeout: Duration,
@@ -213,7 +213,7 @@ impl SessionReceiver {
 
     /// Whether any request or watch is open.
     #[must_use]
-    pub fn has_callers(&self) -> bool {
+    pub(crate) fn has_callers(&self) -> bool {
         !self.callers.is_empty()
     }
 

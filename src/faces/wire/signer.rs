@@ -31,7 +31,7 @@ const LIFETIME_MAX: SignedDuration = SignedDuration::from_hours(365 * 24);
 const BACKDATE: SignedDuration = SignedDuration::from_mins(5);
 
 /// Writes the certificate or the condition `Failed`, if the request waits for this signer.
-pub async fn sign_if_approved(
+pub(crate) async fn sign_if_approved(
     request: &CertificateSigningRequest,
     authority: &Authority,
     sender: &SessionSender,

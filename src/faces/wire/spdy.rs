@@ -279,7 +279,7 @@ pub struct Writer {
 
 impl Writer {
     /// A `SYN_REPLY` with an empty header list, written as a stored (uncompressed) deflate block.
-    pub fn accept(&mut self, stream: u32) -> Vec<u8> {
+    pub(crate) fn accept(&mut self, stream: u32) -> Vec<u8> {
         let mut block = Vec::new();
         if !std::mem::replace(&mut self.has_written_headers, true) {
             // The zlib header, once for the whole connection.
@@ -317,7 +317,7 @@ impl Writer {
 
     /// The answer to a ping.
     #[must_use]
-    pub fn ping(number: u32) -> Vec<u8> {
+    pub(crate) fn ping(number: u32) -> Vec<u8> {
         control_frame(PING, &number.to_be_bytes())
     }
 }

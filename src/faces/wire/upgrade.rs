@@ -206,7 +206,7 @@ async fn wait_for_stream(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
 }
 
 #[must_use]
-pub fn is_websocket(headers: &HeaderMap) -> bool {
+pub(crate) fn is_websocket(headers: &HeaderMap) -> bool {
     headers.get("upgrade").is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"websocket"))
 }
 

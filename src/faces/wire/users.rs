@@ -23,7 +23,7 @@ const CREDENTIAL_ID_KEY: &str = "authentication.kubernetes.io/credential-id";
 /// The user of an already verified client certificate: the common name is the user name, the
 /// organisations are the groups.
 #[must_use]
-pub fn from_certificate(der: &[u8]) -> Option<User> {
+pub(crate) fn from_certificate(der: &[u8]) -> Option<User> {
     let (_, certificate) = X509Certificate::from_der(der).ok()?;
     let subject = certificate.subject();
     let name = subject.iter_common_name().next()?.as_str().ok()?;
@@ -43,7 +43,7 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
 
 /// The user that the admin token authenticates.
 #[must_use]
-pub fn admin() -> User {
+pub(crate) fn admin() -> User {
     User { name: ADMIN.into(), groups: ADMIN_GROUPS.map(Arc::from).to_vec(), ..User::default() }
 }
 
@@ -51,7 +51,7 @@ pub fn admin() -> User {
 ///
 /// # Errors
 /// 400 for impersonation headers without `Impersonate-User`.
-pub fn authenticate(
+pub(crate) fn authenticate(
     headers: &HeaderMap,
     certificate: Option<&Arc<User>>,
     token: &str,

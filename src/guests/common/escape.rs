@@ -14,7 +14,11 @@ pub fn unescape(text: &str, octal_needs_zero: bool) -> (String, bool) {
 
 /// Like [`unescape`]; `is_extended` enables `\x` and `\e`, which dash lacks.
 #[must_use]
-pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
+pub(crate) fn unescape_with(
+    text: &str,
+    octal_needs_zero: bool,
+    is_extended: bool,
+) -> (String, bool) {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {

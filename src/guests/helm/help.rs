@@ -146,25 +146,6 @@ impl Manual {
         words.iter().fold(self.root(), |command, word| self.child(command, word).unwrap_or(command))
     }
 
-    pub(crate) fn completions(&self, words: &[String], start: &str) -> Vec<String> {
-        let command = self.find(words);
-        let mut candidates: Vec<String> = if start.starts_with('-') {
-            let flags = command
-                .flags
-                .iter()
-                .chain(&self.root().flags)
-                .filter(|flag| flag.support == Support::Full);
-            flags.map(|flag| format!("--{}", flag.spec.name)).collect()
-        } else {
-            self.children(command).iter().map(|child| child.name().to_owned()).collect()
-        };
-
-        candidates.retain(|candidate| candidate.starts_with(start));
-        candidates.stable_sort();
-        candidates.dedup();
-        candidates
-    }
-
     /// Laid out as by Go's `cobra`.
     pub(crate) fn help(&self, command: &Command) -> String {
         let children = self.children(command);

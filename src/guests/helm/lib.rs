@@ -91,12 +91,6 @@ pub fn kubeconfig_overrides(words: &[String], host: &dyn Host) -> Overrides {
     }
 }
 
-/// The commands or flags that can follow `arguments`, for completion.
-#[must_use]
-pub fn completions(arguments: &[String], start: &str) -> Vec<String> {
-    help::Manual::read().completions(arguments, start)
-}
-
 /// What a command starts from. It is the same in every replay.
 struct Start {
     arguments: Arguments,

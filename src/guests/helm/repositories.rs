@@ -97,7 +97,8 @@ impl Repositories {
 
     /// Publishes a chart at `url`, which may be one of podlab's own addresses. `files` are paths
     /// such as `templates/pod.yaml` with their contents. The same version is replaced.
-    pub fn add_chart(&mut self, url: &str, files: &[(&str, &[u8])]) -> Result<(), Failure> {
+    #[cfg(test)]
+    pub(crate) fn add_chart(&mut self, url: &str, files: &[(&str, &[u8])]) -> Result<(), Failure> {
         let package =
             Package::new(files.iter().map(|(name, data)| File::new(*name, data)).collect())?;
         self.added.entry(url.trim_end_matches('/').to_owned()).or_default().insert(0, package);

@@ -17,7 +17,7 @@ const LATENCY: SimDuration = SimDuration::from_micros(100);
 impl Program {
     /// Whether it can read a request. If not, it closes the connection.
     #[must_use]
-    pub fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
+    pub(crate) fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
         self.spec.keeps.is_none_or(|kind| {
             *request.method == *kind.protocol()
                 || *request.method == *RAW_TCP

@@ -139,23 +139,19 @@ impl Program {
 
     /// Whether it has a handler for `signal`.
     #[must_use]
-    pub fn handles(&self, signal: Signal) -> bool {
+    pub(crate) fn handles(&self, signal: Signal) -> bool {
         self.spec.signals.contains_key(&signal)
             || self.data.as_ref().is_some_and(|data| data.handles(signal).is_some())
     }
 
     /// Whether it reaps orphaned processes.
     #[must_use]
-    pub fn reaps(&self) -> bool {
+    pub(crate) fn reaps(&self) -> bool {
         self.spec.reaps
     }
 
-    pub fn handled_signals(&self) -> impl Iterator<Item = Signal> {
-        self.spec.signals.keys().copied()
-    }
-
     /// The handler runs in the next step.
-    pub fn queue_signal(&mut self, signal: Signal) {
+    pub(crate) fn queue_signal(&mut self, signal: Signal) {
         self.sighup_count += u32::from(signal == Signal::Hup);
         self.signals.push(signal);
     }
@@ -386,33 +382,22 @@ impl Program {
 
     /// The cluster component that the program stands for, if any.
     #[must_use]
-    pub fn component(&self) -> Option<&str> {
+    pub(crate) fn component(&self) -> Option<&str> {
         self.spec.component.as_deref()
-    }
-
-    #[must_use]
-    pub fn responses_by_status(&self) -> &BTreeMap<u16, u64> {
-        &self.responses_by_status
-    }
-
-    /// The number of reload requests (SIGHUP) received.
-    #[must_use]
-    pub fn sighup_count(&self) -> u32 {
-        self.sighup_count
     }
 
     /// The Prometheus state, if the program is one.
     #[must_use]
-    pub fn monitor(&self) -> Option<&Monitor> {
+    pub(crate) fn monitor(&self) -> Option<&Monitor> {
         self.monitor.as_deref()
     }
 
-    pub fn monitor_mut(&mut self) -> &mut Monitor {
+    pub(crate) fn monitor_mut(&mut self) -> &mut Monitor {
         Arc::make_mut(self.monitor.get_or_insert_default())
     }
 
     /// Sets the readiness that routes with `whenReady` depend on.
-    pub fn set_ready(&mut self, is_ready: bool) {
+    pub(crate) fn set_ready(&mut self, is_ready: bool) {
         self.is_ready = is_ready;
     }
 

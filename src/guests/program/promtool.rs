@@ -10,7 +10,7 @@ use crate::prometheus::configuration::{Configuration, parse_rules};
 const USAGE: &str = "usage: promtool query instant <server> <expr> | promtool check rules <file>... | promtool check config <file>";
 
 /// `promtool query instant …`, `promtool check …`.
-pub fn promtool(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn promtool(context: &mut Context<'_, '_>) -> i32 {
     let args: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
     match args.as_slice() {
         ["query", "instant", _server, query] => query_instant(context, query),

@@ -165,7 +165,7 @@ impl Program {
         Some(wait + latency)
     }
 
-    pub fn finish_request(&mut self) {
+    pub(crate) fn finish_request(&mut self) {
         self.in_flight = self.in_flight.saturating_sub(1);
     }
 

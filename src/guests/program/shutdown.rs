@@ -129,7 +129,7 @@ impl Program {
     }
 
     /// Exits at once, on behalf of the cluster component that the program stands for.
-    pub fn quit(&mut self, now: SimTime, code: i32) {
+    pub(crate) fn quit(&mut self, now: SimTime, code: i32) {
         self.shutdown = Some(Shutdown::immediate(code, now));
     }
 }

@@ -38,7 +38,7 @@ pub(super) fn fill(Template(text): &Template, host: HostPid, kernel: &Kernel<'_>
 
 impl Scope {
     #[must_use]
-    pub fn for_process(host: HostPid, kernel: &Kernel<'_>) -> Self {
+    pub(crate) fn for_process(host: HostPid, kernel: &Kernel<'_>) -> Self {
         let Some(process) = kernel.sandbox.processes.get(&host) else { return Self::default() };
         let config = &kernel.sandbox.config;
         Self {
@@ -51,7 +51,7 @@ impl Scope {
     }
 
     #[must_use]
-    pub fn from_environment(
+    pub(crate) fn from_environment(
         argv: &Arc<[String]>,
         env: &Arc<Variables>,
         hostname: &Arc<str>,
@@ -64,7 +64,7 @@ impl Scope {
 
     /// Adds the request variables; `requests` is the count so far.
     #[must_use]
-    pub fn with_request(mut self, request: &HttpRequest, requests: u64) -> Self {
+    pub(crate) fn with_request(mut self, request: &HttpRequest, requests: u64) -> Self {
         self.request = Some(Request {
             target: Arc::clone(&request.path),
             method: Arc::clone(&request.method),
@@ -77,13 +77,13 @@ impl Scope {
 
     /// Adds `${status}`.
     #[must_use]
-    pub fn with_status(mut self, status: u16) -> Self {
+    pub(crate) fn with_status(mut self, status: u16) -> Self {
         self.status = Some(status);
         self
     }
 
     #[must_use]
-    pub fn expand(&self, text: &str) -> String {
+    pub(crate) fn expand(&self, text: &str) -> String {
         let mut expanded = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(start) = find_pair(rest, *b"${") {

@@ -90,13 +90,13 @@ impl Program {
 
     /// Current CPU usage in millicores.
     #[must_use]
-    pub fn cpu_milli(&self, scope: &Scope) -> u64 {
+    pub(crate) fn cpu_milli(&self, scope: &Scope) -> u64 {
         self.idle_milli(scope) + self.in_flight * self.millicores_per_request
     }
 
     /// CPU time demanded since the start, in microseconds: idle usage plus requests.
     #[must_use]
-    pub fn cpu_spent(&self, now: SimTime, scope: &Scope) -> u64 {
+    pub(crate) fn cpu_spent(&self, now: SimTime, scope: &Scope) -> u64 {
         let idle = self.idle_milli(scope);
         let idle_micros =
             u128::from(idle) * u128::from(now.since(self.started_at).as_micros()) / 1_000;
@@ -108,12 +108,12 @@ impl Program {
     }
 
     /// Sets the memory held by the backing component.
-    pub fn set_held_bytes(&mut self, bytes: u64) {
+    pub(crate) fn set_held_bytes(&mut self, bytes: u64) {
         self.held_bytes = bytes;
     }
 
     /// Adds CPU time used by the backing component.
-    pub fn add_cpu_time(&mut self, duration: SimDuration) {
+    pub(crate) fn add_cpu_time(&mut self, duration: SimDuration) {
         self.cpu_spent += duration;
     }
 

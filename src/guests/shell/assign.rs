@@ -41,7 +41,7 @@ impl ExpandedAssignment {
 impl Expander<'_, '_> {
     /// With `applies` (no command follows), each assignment takes effect at once, so that later
     /// ones see it.
-    pub fn expand_assignments(
+    pub(crate) fn expand_assignments(
         &mut self,
         assignments: &[Assignment],
         applies: bool,

@@ -20,7 +20,7 @@ use super::{Shell, parse};
 
 impl Shell {
     /// Puts a command on the stack. A function definition takes effect at once.
-    pub fn push_command(
+    pub(crate) fn push_command(
         &mut self,
         command: &Command,
         host: HostPid,
@@ -66,7 +66,7 @@ impl Shell {
     }
 
     /// Starts a compound command. Its own frame goes below its condition, and reads the status.
-    pub fn push_compound(
+    pub(crate) fn push_compound(
         &mut self,
         node: &Arc<Compound>,
         host: HostPid,
@@ -112,7 +112,7 @@ impl Shell {
     }
 
     /// Continues an `if` after a condition has run.
-    pub fn step_if(&mut self, node: &Arc<Compound>, arm: usize) {
+    pub(crate) fn step_if(&mut self, node: &Arc<Compound>, arm: usize) {
         let Compound::If(arms, otherwise) = &**node else { return };
         if self.state.status == 0 {
             self.frames.push(Frame::list(Arc::clone(&arms[arm].1)));
@@ -128,7 +128,7 @@ impl Shell {
     }
 
     /// Continues a loop after its condition or body has run.
-    pub fn step_loop(&mut self, node: Arc<Compound>, in_condition: bool, status: i32) {
+    pub(crate) fn step_loop(&mut self, node: Arc<Compound>, in_condition: bool, status: i32) {
         let Compound::Loop { is_until, condition, body, step } = &*node else { return };
         let condition = Arc::clone(condition);
         let body = Arc::clone(body);
@@ -153,7 +153,7 @@ impl Shell {
     }
 
     /// Starts the next iteration of a `for`.
-    pub fn step_for(
+    pub(crate) fn step_for(
         &mut self,
         node: Arc<Compound>,
         values: Option<Vec<String>>,
@@ -213,7 +213,7 @@ impl Shell {
     }
 
     /// An expander that replays `memo` from its start.
-    pub fn expander<'a, 'm>(
+    pub(crate) fn expander<'a, 'm>(
         &'a mut self,
         memo: &'a mut Memo,
         host: HostPid,
@@ -232,7 +232,7 @@ impl Shell {
 
     /// Handles an interrupted expansion: starts the substitution that it needs, or exits with its
     /// error.
-    pub fn handle_pause(
+    pub(crate) fn handle_pause(
         &mut self,
         pause: Pause,
         frame: Frame,
@@ -259,7 +259,7 @@ impl Shell {
     }
 
     /// `case`, `((…))` and `[[…]]`.
-    pub fn step_expanding(
+    pub(crate) fn step_expanding(
         &mut self,
         node: Arc<Compound>,
         mut memo: Memo,
@@ -310,7 +310,7 @@ impl Shell {
     }
 
     /// Applies a compound command's redirections, to be restored after it.
-    pub fn step_redirecting(
+    pub(crate) fn step_redirecting(
         &mut self,
         node: Arc<Compound>,
         redirects: Arc<[Redirect]>,
@@ -353,7 +353,7 @@ impl Shell {
     }
 
     /// `break` and `continue`: leaves `levels` loops, or goes on with the last of them.
-    pub fn leave_loop(
+    pub(crate) fn leave_loop(
         &mut self,
         levels: usize,
         is_continue: bool,
@@ -388,7 +388,12 @@ impl Shell {
     }
 
     /// `return`: `false` when there is nothing to return from.
-    pub fn leave_function(&mut self, status: i32, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+    pub(crate) fn leave_function(
+        &mut self,
+        status: i32,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> bool {
         if !self.frames.iter().any(Frame::is_call) {
             // In a subshell of a function or of a sourced file, it ends the subshell.
             let is_inherited = self.state.subshell_depth > 0

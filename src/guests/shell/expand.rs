@@ -73,7 +73,7 @@ impl Piece {
     }
 
     #[must_use]
-    pub fn expanded(text: impl Into<String>, quotes: Quotes) -> Self {
+    pub(crate) fn expanded(text: impl Into<String>, quotes: Quotes) -> Self {
         Self::new(
             text,
             if quotes == Quotes::Inside { PieceKind::Quoted } else { PieceKind::Expanded },
@@ -82,7 +82,7 @@ impl Piece {
 }
 
 /// One attempt to expand words. After a pause, a new one starts again with the same memo.
-pub struct Expander<'a, 'm> {
+pub(crate) struct Expander<'a, 'm> {
     pub state: &'a mut State,
     /// The frames below, for `$FUNCNAME`.
     pub frames: &'a [Frame],
@@ -98,7 +98,7 @@ pub struct Expander<'a, 'm> {
 
 impl Expander<'_, '_> {
     /// Expands with field splitting and globbing.
-    pub fn arguments(&mut self, words: &[Word]) -> Result<Vec<String>, Pause> {
+    pub(crate) fn arguments(&mut self, words: &[Word]) -> Result<Vec<String>, Pause> {
         let mut arguments = Vec::new();
         let mut bytes = 0;
         for word in words {
@@ -124,12 +124,12 @@ impl Expander<'_, '_> {
     }
 
     /// Expands without field splitting or globbing.
-    pub fn text(&mut self, word: &Word) -> Result<String, Pause> {
+    pub(crate) fn text(&mut self, word: &Word) -> Result<String, Pause> {
         self.joined(word).map(|field| field.text)
     }
 
     /// A pattern for `case` and `${x#…}`.
-    pub fn pattern(&mut self, word: &Word) -> Result<String, Pause> {
+    pub(crate) fn pattern(&mut self, word: &Word) -> Result<String, Pause> {
         self.joined(word).map(|field| field.pattern)
     }
 
@@ -167,7 +167,7 @@ impl Expander<'_, '_> {
     }
 
     /// The expanded parts of a word, before they are joined or split.
-    pub fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {
+    pub(crate) fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {
         let mut pieces = Vec::new();
         for part in &word.parts {
             pieces.extend(self.part(part)?);

@@ -66,7 +66,7 @@ impl Shell {
     }
 
     /// `( … )`
-    pub fn subshell(&mut self, items: List, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub(crate) fn subshell(&mut self, items: List, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         let text = if self.has_job_control() {
             format!("( {} )", print::list(&items))
         } else {
@@ -80,7 +80,7 @@ impl Shell {
     }
 
     /// Reports that the Pod's process limit is reached. dash and busybox exit; bash continues.
-    pub fn fork_failed(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn fork_failed(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         let text = self.state.by_dialect(
             "Cannot fork",
             "fork: Resource temporarily unavailable",
@@ -155,7 +155,7 @@ impl Shell {
     }
 
     /// A pipeline: one command runs here, several run in processes of their own.
-    pub fn pipeline(
+    pub(crate) fn pipeline(
         &mut self,
         pipeline: &Pipeline,
         host: HostPid,
@@ -237,7 +237,7 @@ impl Shell {
     }
 
     /// Waits for all members of a pipeline, then sets its status.
-    pub fn step_pipeline(
+    pub(crate) fn step_pipeline(
         &mut self,
         mut members: Vec<(HostPid, Option<i32>)>,
         is_negated: bool,
@@ -271,7 +271,7 @@ impl Shell {
     }
 
     /// Waits for the foreground command.
-    pub fn step_child(
+    pub(crate) fn step_child(
         &mut self,
         process: HostPid,
         command: Arc<str>,
@@ -294,7 +294,7 @@ impl Shell {
 
     /// Whether nothing follows the current command, so that it can be run by `exec` without a fork.
     #[must_use]
-    pub fn can_exec_in_place(&self) -> bool {
+    pub(crate) fn can_exec_in_place(&self) -> bool {
         self.may_exec
             && self.exit_status.is_none()
             && self.pending_traps.is_empty()
@@ -311,7 +311,7 @@ impl Shell {
     }
 
     /// Makes `process` the foreground command; `command` is used in messages.
-    pub fn push_child(&mut self, process: HostPid, command: &str) {
+    pub(crate) fn push_child(&mut self, process: HostPid, command: &str) {
         self.frames.push(Frame::Child { process, command: command.into() });
     }
 }

@@ -192,7 +192,7 @@ impl Frame {
     }
 
     /// The memo of a frame that expands words.
-    pub fn memo(&mut self) -> Option<&mut Memo> {
+    pub(crate) fn memo(&mut self) -> Option<&mut Memo> {
         match self {
             Self::For { memo, .. }
             | Self::Expanding { memo, .. }
@@ -206,7 +206,7 @@ impl Frame {
 
     /// Whether this frame tests the status of the frames above, so that `set -e` does not apply.
     #[must_use]
-    pub fn suppresses_errexit(&self) -> bool {
+    pub(crate) fn suppresses_errexit(&self) -> bool {
         match self {
             Self::If { .. } | Self::Not => true,
             Self::Loop { in_condition, .. } => *in_condition,
@@ -218,7 +218,7 @@ impl Frame {
 
     /// The command in the foreground that a trap has to wait for.
     #[must_use]
-    pub fn foreground(&self) -> Option<Arc<str>> {
+    pub(crate) fn foreground(&self) -> Option<Arc<str>> {
         match self {
             Self::Child { command, .. }
             | Self::Pipeline { command, .. }
@@ -231,7 +231,7 @@ impl Frame {
 
     /// Whether this frame waits for `process` to end.
     #[must_use]
-    pub fn waits_for(&self, process: HostPid) -> bool {
+    pub(crate) fn waits_for(&self, process: HostPid) -> bool {
         match self {
             Self::Child { process: own, .. } | Self::Substitution { process: own, .. } => {
                 *own == process

@@ -37,7 +37,7 @@ pub struct InputBuffer {
 
 impl Shell {
     /// Reads the next command from standard input and runs it, or waits for more of it.
-    pub fn step_stdin(
+    pub(crate) fn step_stdin(
         &mut self,
         mut input: InputBuffer,
         host: HostPid,
@@ -258,7 +258,7 @@ impl Shell {
 
     /// Interactive shells survive `SIGINT`, `SIGQUIT` and `SIGTERM` without a trap.
     #[must_use]
-    pub fn survives(&self, signal: Signal) -> bool {
+    pub(crate) fn survives(&self, signal: Signal) -> bool {
         self.state.is_interactive && matches!(signal, Signal::Int | Signal::Quit | Signal::Term)
     }
 

@@ -124,7 +124,7 @@ impl Guest for Shell {
 
 /// Whether `word` is a reserved word in this dialect.
 #[must_use]
-pub fn is_keyword(word: &str, dialect: Dialect) -> bool {
+pub(crate) fn is_keyword(word: &str, dialect: Dialect) -> bool {
     let extra: &[&str] = match dialect {
         Dialect::Dash => &[],
         Dialect::Bash => &["[[", "]]", "coproc", "function", "select", "time"],

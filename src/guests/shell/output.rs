@@ -60,7 +60,7 @@ impl Shell {
     }
 
     /// Writes to one of the shell's descriptors; what does not fit is written later.
-    pub fn write_output(
+    pub(crate) fn write_output(
         &mut self,
         descriptor: i32,
         bytes: Vec<u8>,
@@ -80,13 +80,13 @@ impl Shell {
     }
 
     /// Prints an error with the dialect's prefix.
-    pub fn report_error(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn report_error(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         let text = self.state.format_error(text);
         Self::write_stderr(&text, host, kernel);
     }
 
     /// Write errors are ignored.
-    pub fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         if let Some(open) = crate::open_descriptor(2, host, kernel) {
             let _unwritten = kernel.write(open, text.as_bytes());
         }

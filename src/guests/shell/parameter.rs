@@ -11,7 +11,7 @@ use super::transform;
 
 impl Expander<'_, '_> {
     /// Expands a parameter; `$@` and arrays give several pieces.
-    pub fn parameter(
+    pub(crate) fn parameter(
         &mut self,
         parameter: &Parameter,
         quotes: Quotes,
@@ -427,7 +427,7 @@ fn subscript_text(subscript: Subscript) -> String {
 impl State {
     /// `others` is for dash and busybox.
     #[must_use]
-    pub fn status_by_dialect(&self, others: i32, bash: i32) -> i32 {
+    pub(crate) fn status_by_dialect(&self, others: i32, bash: i32) -> i32 {
         if self.dialect == Dialect::Bash { bash } else { others }
     }
 }

@@ -10,7 +10,7 @@ pub struct Positional {
 }
 
 impl Positional {
-    pub fn shift(&mut self, count: usize) {
+    pub(crate) fn shift(&mut self, count: usize) {
         self.shifted = (self.shifted + count).min(self.args.len());
     }
 }

@@ -38,7 +38,10 @@ pub(crate) enum Runner {
 
 impl Expander<'_, '_> {
     /// Expands the words of redirections. Nothing is opened yet, since the expansion may pause.
-    pub fn expand_redirects(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
+    pub(crate) fn expand_redirects(
+        &mut self,
+        redirects: &[Redirect],
+    ) -> Result<Vec<Target>, Pause> {
         let mut targets = Vec::new();
         for Redirect { descriptor, action } in redirects {
             // Without a number, `<` is for standard input and `>` for standard output.
@@ -93,22 +96,6 @@ impl Expander<'_, '_> {
 }
 
 impl Shell {
-    /// Applies redirections to the shell's process and returns the previous descriptors.
-    ///
-    /// # Errors
-    /// The message for the first that fails; earlier ones are undone.
-    pub fn redirect(
-        &mut self,
-        targets: &[Target],
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-    ) -> Result<SavedDescriptors, String> {
-        self.redirect_for(Runner::Child, targets, host, kernel).map_err(|(error, saved)| {
-            Self::restore_descriptors(saved, host, kernel);
-            error
-        })
-    }
-
     /// After an error the earlier redirections stay, since they apply to its message too.
     pub(crate) fn redirect_for(
         &self,
@@ -242,12 +229,16 @@ impl Shell {
 
     /// The exit status of a command whose redirection failed (measured).
     #[must_use]
-    pub fn redirect_failure_status(&self) -> i32 {
+    pub(crate) fn redirect_failure_status(&self) -> i32 {
         if self.state.dialect == Dialect::Dash { 2 } else { 1 }
     }
 
     /// Puts descriptors back, the last change first.
-    pub fn restore_descriptors(saved: SavedDescriptors, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn restore_descriptors(
+        saved: SavedDescriptors,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         for (descriptor, before) in saved.into_iter().rev() {
             let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return };
             let now = match before {
@@ -261,7 +252,7 @@ impl Shell {
     }
 
     /// For `exec > file`: releases the saved descriptors.
-    pub fn make_permanent(saved: SavedDescriptors, kernel: &mut Kernel<'_>) {
+    pub(crate) fn make_permanent(saved: SavedDescriptors, kernel: &mut Kernel<'_>) {
         for open in saved.into_iter().filter_map(|(_, before)| before) {
             kernel.release(open);
         }

@@ -34,7 +34,7 @@ struct ExpandedCommand {
 
 impl Shell {
     /// Expands a simple command and runs it. `substituted` is the status of its last `$(…)`.
-    pub fn step_simple(
+    pub(crate) fn step_simple(
         &mut self,
         command: Arc<Simple>,
         mut memo: Memo,
@@ -174,7 +174,7 @@ impl Shell {
     }
 
     /// Reports an assignment to a read-only variable and exits.
-    pub fn exit_read_only(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn exit_read_only(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         let text = format!(
             "{name}: {}",
             self.state.by_dialect("is read only", "readonly variable", "is read only")

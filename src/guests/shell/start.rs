@@ -267,7 +267,7 @@ impl Shell {
     }
 
     /// Puts the script on the stack: the text of `-c`, or else that of a file.
-    pub fn load_script(
+    pub(crate) fn load_script(
         &mut self,
         text: Option<String>,
         file: Option<String>,
@@ -303,12 +303,17 @@ impl Shell {
     }
 
     /// Puts a text on the stack, to be read line by line.
-    pub fn run_text(&mut self, text: &str, _host: HostPid, _kernel: &mut Kernel<'_>) {
+    pub(crate) fn run_text(&mut self, text: &str, _host: HostPid, _kernel: &mut Kernel<'_>) {
         self.frames.push(Frame::parse(text.into(), ScriptOrigin::Main));
     }
 
     /// Reads the next line of a text and puts its commands on the stack.
-    pub fn step_parse(&mut self, text: ScriptCursor, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn step_parse(
+        &mut self,
+        text: ScriptCursor,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         let ScriptCursor { text, at, line, origin } = text;
         let before = at;
         let mut parser = Parser::of_shell(&text, at, line, &self.state);
@@ -370,7 +375,7 @@ impl Shell {
         Ok(Some(items))
     }
 
-    pub fn report_syntax_error(
+    pub(crate) fn report_syntax_error(
         &mut self,
         error: &SyntaxError,
         origin: ScriptOrigin,
@@ -409,7 +414,11 @@ fn unexported(value: &str) -> Variable {
 }
 
 /// The text of a script file, as the process sees it.
-pub fn read_script(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<String, Errno> {
+pub(crate) fn read_script(
+    file: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<String, Errno> {
     let bytes = GuestContext::new(host, kernel).read(file)?;
     // Shells skip NUL bytes.
     Ok(escaped_bytes::decode(&bytes).split('\0').collect())

@@ -63,7 +63,7 @@ pub struct Options {
 }
 
 /// Options by letter and name, in the order in which dash and busybox list them.
-pub const OPTIONS: [(char, &str); 10] = [
+pub(crate) const OPTIONS: [(char, &str); 10] = [
     ('e', "errexit"),
     ('f', "noglob"),
     ('m', "monitor"),
@@ -85,7 +85,7 @@ const ASH_NO_OPS: &str = "I i l V E ignoreeof emacs vi nolog debug";
 impl Options {
     /// `$-`. Order and extra letters depend on the dialect.
     #[must_use]
-    pub fn flags(self, dialect: Dialect, is_command: bool) -> String {
+    pub(crate) fn flags(self, dialect: Dialect, is_command: bool) -> String {
         let order = if dialect == Dialect::Bash { "abefmnuvxC" } else { "ubaCvxnmfe" };
         let on = order.chars().filter(|letter| {
             self.clone().option(&letter.to_string()).is_some_and(|option| *option)
@@ -112,7 +112,7 @@ impl Options {
     }
 
     /// Looks an option up by letter or name.
-    pub fn option(&mut self, name: &str) -> Option<&mut bool> {
+    pub(crate) fn option(&mut self, name: &str) -> Option<&mut bool> {
         Some(match name {
             "e" | "errexit" => &mut self.errexit,
             "u" | "nounset" => &mut self.nounset,
@@ -130,7 +130,7 @@ impl Options {
     }
 
     /// Returns `false` if the dialect has no such option.
-    pub fn set_option(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
+    pub(crate) fn set_option(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
         let no_ops = match dialect {
             Dialect::Bash => BASH_NO_OPS,
             Dialect::Dash | Dialect::Ash => ASH_NO_OPS,
@@ -337,12 +337,12 @@ impl State {
     }
 
     #[must_use]
-    pub fn is_readonly(&self, name: &str) -> bool {
+    pub(crate) fn is_readonly(&self, name: &str) -> bool {
         self.variables.get(name).is_some_and(|variable| variable.is_readonly)
     }
 
     /// Creates the variable if it is missing. Ignores the read-only flag.
-    pub fn variable_mut(&mut self, name: &str) -> &mut Variable {
+    pub(crate) fn variable_mut(&mut self, name: &str) -> &mut Variable {
         self.cached_env = None;
         self.entry(name)
     }
@@ -353,7 +353,7 @@ impl State {
     }
 
     /// Like [`Self::variable_mut`], but `None` for a read-only variable.
-    pub fn writable(&mut self, name: &str) -> Option<&mut Variable> {
+    pub(crate) fn writable(&mut self, name: &str) -> Option<&mut Variable> {
         let exports = self.options.allexport;
         let variable = self.variable_mut(name);
         variable.is_exported |= exports;
@@ -411,7 +411,7 @@ impl State {
 
     /// An array's elements with their subscripts; a scalar counts as one element.
     #[must_use]
-    pub fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
+    pub(crate) fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
         let Some(variable) = self.variable(name) else { return Vec::new() };
         match &variable.elements {
             Some(_) => variable
@@ -428,7 +428,7 @@ impl State {
     }
 
     /// Puts a variable back as it was.
-    pub fn restore(&mut self, name: &str, variable: Option<Variable>) {
+    pub(crate) fn restore(&mut self, name: &str, variable: Option<Variable>) {
         self.cached_env = None;
         let variables = Arc::make_mut(&mut self.variables);
         match variable {
@@ -459,7 +459,7 @@ impl State {
 
     /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
     #[must_use]
-    pub fn format_error(&self, text: &str) -> String {
+    pub(crate) fn format_error(&self, text: &str) -> String {
         let name = &self.name;
         let line = self.line;
         match (self.dialect, &self.source) {
@@ -475,7 +475,7 @@ impl State {
 
     /// For builtins busybox adds a line number, which is always 0 with `-c`.
     #[must_use]
-    pub fn format_builtin_error(&self, builtin: &str, text: &str) -> String {
+    pub(crate) fn format_builtin_error(&self, builtin: &str, text: &str) -> String {
         match (self.dialect, &self.source) {
             (Dialect::Dash, _) => format!("{}: {}: {builtin}: {text}\n", self.name, self.line),
             (Dialect::Ash, _) => {
@@ -488,7 +488,7 @@ impl State {
 
     /// Picks the wording of this shell's dialect.
     #[must_use]
-    pub fn by_dialect<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
+    pub(crate) fn by_dialect<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
         match self.dialect {
             Dialect::Dash => dash,
             Dialect::Bash => bash,

@@ -20,7 +20,7 @@ const FRAMES_MAX: usize = 4_000;
 /// Memory usage is recomputed after this many bytes were assigned to variables.
 const MEMORY_CHECK_BYTES: usize = 1 << 20;
 /// A shell that holds more is OOM-killed, as a real one eventually would be.
-pub const HEAP_MAX: usize = podlab_model::limits::VARIABLE_BYTES;
+pub(crate) const HEAP_MAX: usize = podlab_model::limits::VARIABLE_BYTES;
 /// A word or a variable in the host's memory, without its text.
 const WORD_BYTES: usize = 128;
 
@@ -182,7 +182,7 @@ impl Shell {
     }
 
     /// `exit`: unwinds all frames.
-    pub fn exit(&mut self, code: i32, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn exit(&mut self, code: i32, host: HostPid, kernel: &mut Kernel<'_>) {
         while let Some(frame) = self.frames.pop() {
             self.unwind_frame(frame, host, kernel);
         }
@@ -194,7 +194,7 @@ impl Shell {
     }
 
     /// Puts back what a frame has changed.
-    pub fn unwind_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn unwind_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) {
         match frame {
             Frame::Restore(saved) => Self::restore_descriptors(saved, host, kernel),
             Frame::Unshadow(variables) => self.unshadow(variables),
@@ -224,7 +224,7 @@ impl Shell {
     }
 
     /// Puts variables back, the last change first.
-    pub fn unshadow(&mut self, variables: super::frame::Shadowed) {
+    pub(crate) fn unshadow(&mut self, variables: super::frame::Shadowed) {
         for (name, variable) in variables.into_iter().rev() {
             self.state.restore(&name, variable);
         }
@@ -232,7 +232,7 @@ impl Shell {
 
     /// What the shell does with a signal; `None` when it has no trap for it.
     #[must_use]
-    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+    pub(crate) fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
         let trap = self
             .state
             .traps
@@ -252,7 +252,7 @@ impl Shell {
     }
 
     /// Queues a signal for its trap.
-    pub fn queue_signal(&mut self, signal: Signal) {
+    pub(crate) fn queue_signal(&mut self, signal: Signal) {
         if !self.pending_traps.contains(&signal) {
             self.pending_traps.push(signal);
         }

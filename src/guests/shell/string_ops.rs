@@ -121,7 +121,7 @@ impl Expander<'_, '_> {
 
 /// `${x#pattern}`; `effort` counts the characters examined.
 #[must_use]
-pub fn trim_prefix<'v>(
+pub(crate) fn trim_prefix<'v>(
     value: &'v str,
     pattern: &str,
     extent: Extent,
@@ -133,7 +133,7 @@ pub fn trim_prefix<'v>(
 
 /// `${x%pattern}`; `effort` counts the characters examined.
 #[must_use]
-pub fn trim_suffix<'v>(
+pub(crate) fn trim_suffix<'v>(
     value: &'v str,
     pattern: &str,
     extent: Extent,
@@ -152,7 +152,7 @@ fn skip_chars(value: &str, count: usize) -> &str {
 
 /// `${x:offset:length}`
 #[must_use]
-pub fn substring(value: &str, offset: i64, length: Option<i64>) -> String {
+pub(crate) fn substring(value: &str, offset: i64, length: Option<i64>) -> String {
     let chars: Vec<char> = value.chars().collect();
     let count = i64::try_from(chars.len()).unwrap_or(i64::MAX);
     // A negative offset or length counts from the end.

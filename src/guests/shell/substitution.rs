@@ -23,7 +23,7 @@ const SUBSTITUTES_MAX: usize = 64;
 
 impl Shell {
     /// `$(…)`
-    pub fn start_command_substitution(
+    pub(crate) fn start_command_substitution(
         &mut self,
         items: List,
         host: HostPid,
@@ -65,7 +65,7 @@ impl Shell {
     }
 
     /// `<(…)`, `>(…)`: a process at the other end of a pipe that looks like a file.
-    pub fn start_process_substitution(
+    pub(crate) fn start_process_substitution(
         &mut self,
         items: List,
         is_input: bool,
@@ -117,7 +117,7 @@ impl Shell {
 
     /// Closes the descriptors opened by [`Self::start_process_substitution`], once the command has
     /// its own copies.
-    pub fn close_process_substitutions(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn close_process_substitutions(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for descriptor in std::mem::take(&mut self.process_substitutions) {
             let process = kernel.sandbox.processes.get_mut(&host);
             if let Some(open) = process.and_then(|process| process.descriptors.remove(&descriptor))
@@ -156,7 +156,7 @@ impl Shell {
     }
 
     /// Reads the output of `$(…)` to EOF, then waits for its process.
-    pub fn step_substitution(
+    pub(crate) fn step_substitution(
         &mut self,
         process: HostPid,
         pipe: OpenId,

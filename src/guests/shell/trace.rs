@@ -10,7 +10,7 @@ use super::assign::{ExpandedAssignment, Value};
 
 impl Shell {
     /// Traces a simple command.
-    pub fn trace(
+    pub(crate) fn trace(
         &mut self,
         argv: &[String],
         assignments: &[ExpandedAssignment],
@@ -48,7 +48,7 @@ impl Shell {
     }
 
     /// Only bash traces compound commands.
-    pub fn trace_compound(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn trace_compound(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         if self.state.options.xtrace && self.state.dialect == Dialect::Bash {
             self.trace_text(text, host, kernel);
         }

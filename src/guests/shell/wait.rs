@@ -50,7 +50,7 @@ impl Shell {
 
     /// Collects children that have ended, and keeps the status of those that a frame or a job
     /// wants.
-    pub fn reap_children(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn reap_children(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for (child, exit) in kernel.reap_children(host) {
             self.state.bash.readers.retain(|reader| *reader != child);
             let mut substitutes = self.state.bash.substitutes.iter_mut();
@@ -83,7 +83,7 @@ impl Shell {
     }
 
     /// `wait`
-    pub fn step_wait(
+    pub(crate) fn step_wait(
         &mut self,
         pids: Option<Vec<u32>>,
         host: HostPid,
@@ -151,7 +151,7 @@ impl Shell {
     }
 
     /// `wait -n`
-    pub fn step_wait_any(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub(crate) fn step_wait_any(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         if self.has_job_control() {
             return self.wait_for_any_job(host, kernel);
         }
@@ -173,7 +173,7 @@ impl Shell {
 
 /// The description of a signal, as the C library words it.
 #[must_use]
-pub fn strsignal(signal: Signal) -> &'static str {
+pub(crate) fn strsignal(signal: Signal) -> &'static str {
     match signal {
         Signal::Hup => "Hangup",
         Signal::Int => "Interrupt",

@@ -6,7 +6,7 @@ use podlab_machine::guest::Context;
 use podlab_machine::image::spec::parse_bytes;
 use podlab_machine::options::Arguments;
 
-use crate::paced::{EachOperand, Planned, run_to_end};
+use crate::paced::{EachOperand, Planned};
 
 /// `4k`, `10M`, `1G`, in powers of 1024.
 pub(super) fn parse_size(text: &str) -> Option<u64> {
@@ -20,12 +20,6 @@ pub(super) fn parse_size(text: &str) -> Option<u64> {
         _ => return None,
     };
     parse_bytes(&format!("{digits}{unit}"))
-}
-
-/// `fallocate -l size file`, `truncate -s size file…`. podlab has no sparse files, so `truncate`
-/// also allocates the space.
-pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_fallocate(context), context)
 }
 
 pub(crate) fn plan_fallocate(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
@@ -83,7 +77,7 @@ fn lengthen(view: &mut View<'_>, path: &str, size: u64) -> Result<(), Errno> {
 }
 
 /// `dd if=/dev/zero of=file bs=1M count=10`: fills a disk with zeros that are not stored.
-pub fn dd(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn dd(context: &mut Context<'_, '_>) -> i32 {
     let argv = context.argv;
     let size = dd_operand(argv, "bs").map_or(Some(512), parse_size);
     let count = dd_operand(argv, "count").and_then(|count| count.parse::<u64>().ok());

@@ -5,7 +5,7 @@ use podlab_machine::guest::Context;
 
 use crate::usage::{CommandLine, fail_usage};
 
-pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn pwd(context: &mut Context<'_, '_>) -> i32 {
     let mut cwd = context.cwd();
     if CommandLine::of(context).has("-P")
         && let Ok(physical) = context.view().and_then(|view| view.canonical(&cwd))
@@ -17,7 +17,7 @@ pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `basename path [suffix]`, `basename -a [-s suffix] path…`
-pub fn basename(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn basename(context: &mut Context<'_, '_>) -> i32 {
     let line = CommandLine::of(context);
     let (files, suffix) = match &line.operands[..] {
         [] => return fail_usage("missing operand", context),
@@ -38,7 +38,7 @@ pub fn basename(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `dirname path…`
-pub fn dirname(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn dirname(context: &mut Context<'_, '_>) -> i32 {
     let (_, operands) = context.options();
     if operands.is_empty() {
         return fail_usage("missing operand", context);

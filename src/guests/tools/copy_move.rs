@@ -9,7 +9,7 @@ use podlab_machine::guest::{Context, Pace, Step};
 use podlab_machine::image::executable::Flavour;
 
 use super::files::{check_operand, destination, link_at};
-use crate::paced::{FileWork, Planned, run_to_end};
+use crate::paced::{FileWork, Planned};
 use crate::usage::{CommandLine, fail_usage};
 
 /// A running `cp` or `mv`.
@@ -51,16 +51,6 @@ enum Task {
         to: String,
         source: Meta,
     },
-}
-
-/// `cp [-r] source… target`
-pub fn cp(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_cp(context), context)
-}
-
-/// `mv source… target`
-pub fn mv(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_mv(context), context)
 }
 
 pub(crate) fn plan_cp(context: &mut Context<'_, '_>) -> Planned<Transfers> {

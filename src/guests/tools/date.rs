@@ -26,7 +26,7 @@ fn set_date(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `date [-u] [-R] [-I[unit]] [-d time] [+format]`
-pub fn date(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn date(context: &mut Context<'_, '_>) -> i32 {
     let micros = i64::try_from(context.kernel.now.as_micros()).unwrap_or(0);
     let now =
         Timestamp::from_microsecond(EPOCH_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();

@@ -7,7 +7,7 @@ use podlab_machine::options::Arguments;
 use super::ls::{child_path, lstat};
 use super::memory::human_size;
 use crate::files::check_operand;
-use crate::paced::{FileWork, Planned, run_to_end};
+use crate::paced::{FileWork, Planned};
 
 /// A running `du`.
 #[derive(Clone, Debug)]
@@ -26,11 +26,6 @@ struct OpenDirectory {
     /// The paths of the entries that are not counted yet, the next one last.
     unvisited: Vec<String>,
     bytes: u64,
-}
-
-/// `du [-a] [-b] [-c] [-d depth] [-h] [-m] [-s] path…`
-pub fn du(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan(context), context)
 }
 
 pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<Du> {

@@ -13,7 +13,7 @@ use super::posix_regex::{self, Reader, Syntax, translate};
 const DEPTH_MAX: usize = 100;
 
 /// `expr argument…`
-pub fn expr(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn expr(context: &mut Context<'_, '_>) -> i32 {
     let args = &context.argv[1..];
     let args = if args.first().is_some_and(|word| word == "--") { &args[1..] } else { args };
     let is_gnu = context.flavour == Flavour::Gnu;

@@ -51,11 +51,6 @@ pub(crate) fn check_operand(name: &str, context: &mut Context<'_, '_>) -> Result
     operand::check(name, &cwd, &context.view()?)
 }
 
-/// `mkdir [-pv] [-m mode] path…`
-pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_mkdir(context), context)
-}
-
 pub(crate) fn plan_mkdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);
     if let Some(text) = line.value("-m").filter(|text| !is_mode(text)) {
@@ -129,11 +124,6 @@ pub(crate) fn make_directories<'n>(
     Ok(made)
 }
 
-/// `rmdir path…`
-pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_rmdir(context), context)
-}
-
 pub(crate) fn plan_rmdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let (_, operands) = context.options();
     for_each_path(&operands, context, ("'{}'", "failed to remove"), |context, name| {
@@ -145,11 +135,6 @@ pub(crate) fn plan_rmdir(context: &mut Context<'_, '_>) -> Planned<EachOperand> 
             _ => Err(Errno::NotDirectory),
         }
     })
-}
-
-/// `rm [-dfrv] path…`
-pub fn rm(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_rm(context), context)
 }
 
 pub(crate) fn plan_rm(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
@@ -234,7 +219,7 @@ pub(super) fn destination(context: &mut Context<'_, '_>, source: &str, target: &
 }
 
 /// `ln -s target name`; hard links are not modelled.
-pub fn ln(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn ln(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let (target, name) = match operands[..] {
         [] => return fail_usage("missing file operand", context),
@@ -287,7 +272,7 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `mktemp [-d] [-p directory] [template]`
-pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn mktemp(context: &mut Context<'_, '_>) -> i32 {
     crate::utilities::random::mktemp(context)
 }
 

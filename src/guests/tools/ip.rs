@@ -12,7 +12,7 @@ use super::interface::{Interface, in_subnet, interfaces};
 const OPTIONS: [&str; 5] = ["-4", "-br", "-brief", "-c", "-color"];
 
 /// `ip [-4] [-br] addr|link [show [dev] NAME]`, `ip route`
-pub fn ip(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn ip(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let mut options = context.argv[1..].iter().filter(|arg| arg.starts_with('-'));
     if let Some(option) = options.find(|arg| !OPTIONS.contains(&arg.as_str())) {

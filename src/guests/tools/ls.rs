@@ -15,7 +15,7 @@ use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::memory::human_size;
 use crate::ls_layout::Layout;
-use crate::paced::{FileWork, Planned, run_to_end};
+use crate::paced::{FileWork, Planned};
 use crate::stat::inode;
 use crate::usage::{CommandLine, fail_usage};
 
@@ -63,11 +63,6 @@ pub(crate) struct Ls {
     has_titles: bool,
     has_printed: bool,
     status: i32,
-}
-
-/// `ls [-aACdFhilLnprRStU1] path…`
-pub fn ls(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan(context), context)
 }
 
 pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<Ls> {

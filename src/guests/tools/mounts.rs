@@ -8,7 +8,7 @@ use podlab_machine::options::Arguments;
 use super::memory::human_size;
 
 /// `mount`: only lists, because containers lack the privilege to mount.
-pub fn mount(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn mount(context: &mut Context<'_, '_>) -> i32 {
     let arguments = Arguments::parse(&context.argv[1..], "to");
     if !arguments.operands.is_empty() {
         context.print_error("permission denied (are you root?)");
@@ -26,7 +26,7 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `df [-h] [path…]`
-pub fn df(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn df(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let is_human = letters.contains('h');
     let is_gnu = context.flavour == Flavour::Gnu;

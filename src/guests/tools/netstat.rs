@@ -19,7 +19,7 @@ fn wanted_port(filter: &str) -> Option<u16> {
 }
 
 /// `ss -ltnp`
-pub fn ss(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn ss(context: &mut Context<'_, '_>) -> i32 {
     let (letters, filter) = context.options();
     let shows_listeners =
         letters.contains(['l', 'a']) && (letters.contains('t') || !letters.contains('u'));
@@ -67,7 +67,7 @@ pub fn ss(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `netstat -ltnp`
-pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn netstat(context: &mut Context<'_, '_>) -> i32 {
     let (letters, _) = context.options();
     if letters.contains('r') {
         return super::ip::print_routes(context);

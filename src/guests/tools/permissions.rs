@@ -10,13 +10,8 @@ use podlab_machine::image::executable::Flavour;
 
 use crate::files::check_operand;
 use crate::ls::child_path;
-use crate::paced::{FileWork, Planned, run_to_end};
+use crate::paced::{FileWork, Planned};
 use crate::usage::{CommandLine, fail_usage};
-
-/// `chmod [-R] mode path…`: octal, or `+x` and the like.
-pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_chmod(context), context)
-}
 
 pub(crate) fn plan_chmod(context: &mut Context<'_, '_>) -> Planned<MetaChange> {
     let line = CommandLine::of(context);
@@ -32,11 +27,6 @@ pub(crate) fn plan_chmod(context: &mut Context<'_, '_>) -> Planned<MetaChange> {
     }
 
     Ok(MetaChange::new(files, &line, "permissions", Change::Mode(mode.clone())))
-}
-
-/// `chown [-R] user[:group] path…`, by number or by name.
-pub fn chown(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan_chown(context), context)
 }
 
 pub(crate) fn plan_chown(context: &mut Context<'_, '_>) -> Planned<MetaChange> {

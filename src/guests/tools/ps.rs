@@ -123,7 +123,7 @@ fn daemon_row(daemon: Daemon) -> ProcessRow {
 
 /// `ps`: the processes of the namespace, as busybox shows them, or as procps does with `-ef`, `aux`
 /// and `-o`.
-pub fn ps(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn ps(context: &mut Context<'_, '_>) -> i32 {
     let line = CommandLine::of(context);
     let mut rows = process_rows(context.host, context.kernel);
     let arguments = Arguments::parse(&context.argv[1..], "opC");
@@ -337,7 +337,7 @@ fn column_value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
 }
 
 /// `pidof name…`: the newest first.
-pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn pidof(context: &mut Context<'_, '_>) -> i32 {
     let (_, names) = context.options();
     let rows = process_rows(context.host, context.kernel);
     let found =
@@ -351,7 +351,7 @@ pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `pgrep`, `pkill` and `killall`: processes by name, or by their whole command line with `-f`.
-pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn pgrep(context: &mut Context<'_, '_>) -> i32 {
     let sends_signal = context.name() != "pgrep";
     let mut signal = Signal::Term;
     let mut args = Vec::new();

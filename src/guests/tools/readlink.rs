@@ -5,13 +5,8 @@ use podlab_machine::fs::{Errno, path};
 use podlab_machine::guest::Context;
 
 use crate::files::check_operand;
-use crate::paced::{EachOperand, Planned, run_to_end};
+use crate::paced::{EachOperand, Planned};
 use crate::usage::{CommandLine, fail_usage};
-
-/// `readlink [-efmn] path…`, `realpath [-emqs] path…`
-pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan(context), context)
-}
 
 pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let line = CommandLine::of(context);

@@ -12,7 +12,7 @@ use podlab_model::limits::FILE_BYTES;
 
 use crate::filters::Filter as _;
 use crate::filters::sed::{self, Sed};
-use crate::paced::{EachOperand, Planned, run_to_end};
+use crate::paced::{EachOperand, Planned};
 use crate::run::LINE_COST_FACTOR;
 use crate::whole_input::write_file;
 
@@ -22,11 +22,6 @@ const ROUNDS_MAX: usize = 2_000;
 const IO_ERROR: i32 = 4;
 /// Makes the letters of a temporary name from the number of the process.
 const NAME_SCRAMBLER: u32 = 2_654_435_761;
-
-/// `sed -i[suffix]`; `None` when the command line has no such option.
-pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
-    plan(context).map(|work| run_to_end(work, context))
-}
 
 pub(crate) fn plan(context: &mut Context<'_, '_>) -> Option<Planned<EachOperand>> {
     let syntax = Syntax { with_value: "e", with_optional_value: "i", ..Syntax::default() };

@@ -9,15 +9,10 @@ use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 use super::ls::{FileInfo, format_mode, lstat};
 use crate::files::check_operand;
-use crate::paced::{EachOperand, Planned, run_to_end};
+use crate::paced::{EachOperand, Planned};
 
 /// Bytes in what `stat` calls a block.
 const SECTOR: u64 = 512;
-
-/// `stat [-c format] file…`
-pub fn stat(context: &mut Context<'_, '_>) -> i32 {
-    run_to_end(plan(context), context)
-}
 
 pub(crate) fn plan(context: &mut Context<'_, '_>) -> Planned<EachOperand> {
     let mut format = None;

@@ -14,7 +14,7 @@ use crate::whole_input::read_option_file;
 const NO_SUCH_KEY: &str = "cannot stat";
 
 /// `sysctl [-anqw] [name[=value]…]`, `sysctl -p [file…]`, `sysctl --system`
-pub fn sysctl(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn sysctl(context: &mut Context<'_, '_>) -> i32 {
     let line = CommandLine::of(context);
     let operands: Vec<String> = if line.has("-a") {
         context.kernel.sysctls().into_keys().map(str::to_owned).collect()

@@ -11,7 +11,7 @@ use crate::usage::CommandLine;
 const KERNEL_RELEASE: &str = "6.8.0";
 
 /// `hostname [-fdsi]`
-pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn hostname(context: &mut Context<'_, '_>) -> i32 {
     if let Some(name) = context.argv.get(1).filter(|arg| !arg.starts_with('-')) {
         return set_hostname(name, context);
     }
@@ -88,7 +88,7 @@ fn user_name(context: &mut Context<'_, '_>, number: u32) -> Option<String> {
 }
 
 /// `id [-u] [-g] [-G] [-n]`
-pub fn id(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn id(context: &mut Context<'_, '_>) -> i32 {
     let user = current_uid(context);
     let Some(container) =
         context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container)
@@ -163,7 +163,7 @@ fn id_with_name(number: u32, names: &NamesById) -> String {
     }
 }
 
-pub fn whoami(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn whoami(context: &mut Context<'_, '_>) -> i32 {
     let number = current_uid(context);
     match user_name(context, number) {
         Some(name) => {
@@ -178,7 +178,7 @@ pub fn whoami(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `uname [-amnoprsv]`
-pub fn uname(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn uname(context: &mut Context<'_, '_>) -> i32 {
     let node = context.kernel.sandbox.config.hostname.to_string();
     let (letters, _) = context.options();
     let facts = [
@@ -198,7 +198,7 @@ pub fn uname(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `nproc`: the processors that it may use; a CPU limit does not show here, as on Linux.
-pub fn nproc(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn nproc(context: &mut Context<'_, '_>) -> i32 {
     if context.argv.iter().any(|arg| arg == "--all") {
         context.print_line(&context.kernel.shared.processors.to_string());
         return 0;
@@ -215,7 +215,7 @@ pub fn nproc(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `printenv [name…]`
-pub fn printenv(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn printenv(context: &mut Context<'_, '_>) -> i32 {
     let env = std::sync::Arc::clone(&context.env);
     if context.argv.len() < 2 {
         for (name, value) in env.iter() {

@@ -79,7 +79,7 @@ impl Word {
     ];
 
     /// The words that can be typed. Only other programs ask for downloads.
-    pub fn programs() -> impl Iterator<Item = Self> {
+    pub(crate) fn programs() -> impl Iterator<Item = Self> {
         Self::ALL.iter().copied().filter(|word| !word.is_download())
     }
 

@@ -258,7 +258,7 @@ pub enum View {
 
 impl View {
     /// The tabs: views that have a number key, in order.
-    pub const TABS: [Self; 9] = [
+    pub(crate) const TABS: [Self; 9] = [
         Self::Lesson,
         Self::Topology,
         Self::Table(Kind::Pod),

@@ -130,7 +130,7 @@ impl<'a> Context<'a> {
 
 /// `1:23.456` from `zero` on, `-0:12.000` before it.
 #[must_use]
-pub fn clock(at: SimTime, zero: SimTime) -> String {
+pub(crate) fn clock(at: SimTime, zero: SimTime) -> String {
     let (symbol, span) = if at < zero { ("-", zero.since(at)) } else { ("", at.since(zero)) };
     let seconds = span.as_secs();
     let millis = span.as_millis() % 1_000;

@@ -123,12 +123,6 @@ pub fn folded(line: &str, columns: usize) -> Vec<String> {
     lines
 }
 
-/// Splits a line after this many characters.
-#[must_use]
-pub fn split(line: &str, letters: usize) -> (&str, &str) {
-    line.split_at(line.char_indices().nth(letters).map_or(line.len(), |(at, _)| at))
-}
-
 /// Cuts YAML into lines of pieces for syntax highlighting. `piece` gives each its colour.
 pub fn yaml_lines<P>(text: &str, piece: impl Fn(&str, Option<yaml::Class>) -> P) -> Vec<Vec<P>> {
     let mut tokens = Vec::new();

@@ -43,7 +43,7 @@ fn check_size(rules: EventRules, seat: &Seat, upload: &Upload) -> Result<(), Ref
 
 impl Class {
     #[must_use]
-    pub fn has_lesson(&self, lesson: &ClassLesson) -> bool {
+    pub(crate) fn has_lesson(&self, lesson: &ClassLesson) -> bool {
         self.lessons.iter().any(|known| known.text() == lesson.text())
     }
 

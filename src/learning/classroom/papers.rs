@@ -52,7 +52,7 @@ impl Papers {
 
 /// The lesson as it is played in this attempt. `None` if its stored text is damaged.
 #[must_use]
-pub fn lesson_of(class: &Class, attempt: &SeatAttempt) -> Option<Arc<ClassLesson>> {
+pub(crate) fn lesson_of(class: &Class, attempt: &SeatAttempt) -> Option<Arc<ClassLesson>> {
     let lesson = &class.lessons[attempt.lesson];
     let key = attempt.sitting.as_ref().map(|sitting| PaperKey {
         lesson: attempt.lesson,

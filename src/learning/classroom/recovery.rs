@@ -208,7 +208,7 @@ impl Class {
     }
 
     /// Notes who wrote the batch that has just been applied.
-    pub fn end_batch(&mut self, writer: Option<WriterId>) {
+    pub(crate) fn end_batch(&mut self, writer: Option<WriterId>) {
         self.writer = writer;
         if let Some(writer) = writer {
             self.writers.insert(writer, self.version);

@@ -111,7 +111,7 @@ impl Sitting {
 
     /// Whether the server has handed the attempt in.
     #[must_use]
-    pub fn has_run_out(&self) -> bool {
+    pub(crate) fn has_run_out(&self) -> bool {
         self.closing.is_some()
     }
 }

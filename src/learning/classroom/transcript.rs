@@ -45,7 +45,7 @@ pub struct Delta {
 impl Transcript {
     /// What makes this transcript equal to `inputs` and `clock`, or the first piece of that.
     #[must_use]
-    pub fn splice_to(&self, inputs: &str, clock: &str) -> Splice {
+    pub(crate) fn splice_to(&self, inputs: &str, clock: &str) -> Splice {
         let common =
             self.inputs.bytes().zip(inputs.bytes()).take_while(|(old, new)| old == new).count();
         let keep = inputs.floor_char_boundary(common);
@@ -78,7 +78,7 @@ impl Transcript {
 
     /// What a client at `have` lacks; everything if inputs were removed since.
     #[must_use]
-    pub fn delta(&self, have: Option<Position>) -> Delta {
+    pub(crate) fn delta(&self, have: Option<Position>) -> Delta {
         let keep = match have {
             Some(Position { generation, bytes })
                 if generation == self.generation && self.inputs.is_char_boundary(bytes) =>
@@ -97,7 +97,7 @@ impl Transcript {
         }
     }
 
-    pub fn update(&mut self, Delta { keep, rest }: Delta) {
+    pub(crate) fn update(&mut self, Delta { keep, rest }: Delta) {
         if self.inputs.is_char_boundary(keep) {
             self.inputs.replace_range(keep.., &rest.inputs);
             self.revision = rest.revision;
@@ -108,7 +108,7 @@ impl Transcript {
 
     /// The inputs without a line of which only the first piece has come.
     #[must_use]
-    pub fn complete_inputs(&self) -> &str {
+    pub(crate) fn complete_inputs(&self) -> &str {
         &self.inputs[..self.inputs.rfind('\n').map_or(0, |end| end + 1)]
     }
 }

@@ -7,7 +7,8 @@ use podlab_model::storage::{CSIDriver, StorageClass};
 use podlab_model::{Meta, Object, Pod, PodPhase, Resource, claim, well_known};
 use podlab_storage::Driver;
 use podlab_storage::attach_detach::is_ready;
-pub use podlab_storage::plugin::removed::{RemovedType, Successor};
+pub(crate) use podlab_storage::plugin::removed::RemovedType;
+pub use podlab_storage::plugin::removed::Successor;
 
 use crate::volume_chain::{Stage, VolumeChain, phase_of, read};
 

@@ -17,7 +17,7 @@ pub struct Flow {
 }
 
 impl Flow {
-    pub fn answered_per_second(self) -> u64 {
+    pub(crate) fn answered_per_second(self) -> u64 {
         self.answered.div_ceil(EndedRequest::KEPT_FOR.as_secs())
     }
 

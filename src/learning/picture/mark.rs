@@ -74,7 +74,7 @@ impl Tally {
         self.add(Self { count: 1, well: mark.is_well().into(), worst: Some(mark) });
     }
 
-    pub fn add(&mut self, other: Self) {
+    pub(crate) fn add(&mut self, other: Self) {
         self.count += other.count;
         self.well += other.well;
         self.worst = self.worst.max(other.worst);
@@ -106,7 +106,7 @@ impl Spread {
         }
     }
 
-    pub fn add(&mut self, other: &Self) {
+    pub(crate) fn add(&mut self, other: &Self) {
         self.all.add(other.all);
         for (lane, other) in self.lanes.iter_mut().zip(&other.lanes) {
             lane.add(*other);

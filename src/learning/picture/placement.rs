@@ -36,7 +36,7 @@ pub enum Misfit {
 
 impl Misfit {
     #[must_use]
-    pub fn is_no_room(&self) -> bool {
+    pub(crate) fn is_no_room(&self) -> bool {
         matches!(self, Self::NoCpu | Self::NoMemory | Self::NoRoom)
     }
 

@@ -190,7 +190,7 @@ impl Folder {
     }
 
     #[must_use]
-    pub fn is_folder(&self, path: &str) -> bool {
+    pub(crate) fn is_folder(&self, path: &str) -> bool {
         self.kind(path) == Some(EntryKind::Folder)
     }
 
@@ -202,7 +202,7 @@ impl Folder {
     ///
     /// # Errors
     /// When that is no folder, or cannot be read.
-    pub fn entries(&self, path: &str) -> Result<Vec<FolderEntry>, FolderError> {
+    pub(crate) fn entries(&self, path: &str) -> Result<Vec<FolderEntry>, FolderError> {
         let stored = self.locate(path, EntryKind::Folder)?;
         let mut entries = self.store.entries(&stored).map_err(|why| self.error(path, why))?;
 

@@ -113,7 +113,7 @@ pub fn find(word: &str) -> Option<&'static Entry> {
 
 impl Glossary {
     #[must_use]
-    pub fn built_in() -> &'static Self {
+    pub(crate) fn built_in() -> &'static Self {
         static GLOSSARY: LazyLock<Glossary> = LazyLock::new(|| Glossary::with(&[]));
         &GLOSSARY
     }
@@ -143,7 +143,7 @@ impl Glossary {
         self.own.iter().chain(BUILT_IN.iter())
     }
 
-    pub fn entries(&self) -> impl Iterator<Item = &'static Entry> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = &'static Entry> {
         self.chapters().flat_map(|chapter| &chapter.entries)
     }
 

@@ -37,7 +37,7 @@ pub struct GoalError {
 
 impl Goals {
     #[must_use]
-    pub fn compile(spec: &ScenarioSpec) -> Self {
+    pub(crate) fn compile(spec: &ScenarioSpec) -> Self {
         let mut goals = Self::default();
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
@@ -112,7 +112,7 @@ impl Goals {
     }
 
     #[must_use]
-    pub fn kinds(&self) -> BTreeSet<Kind> {
+    pub(crate) fn kinds(&self) -> BTreeSet<Kind> {
         let mut kinds = BTreeSet::new();
         for (_, expression) in &self.by_pointer {
             kinds.extend(expression.kinds());

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::Pod;
 
 use super::before_after::States;
 use super::board::{self, Checks};
@@ -133,7 +132,7 @@ impl Lesson {
 
     /// The unanswered question of the present step.
     #[must_use]
-    pub fn question(&self) -> Option<&Predict> {
+    pub(crate) fn question(&self) -> Option<&Predict> {
         self.unanswered(self.current)
     }
 
@@ -210,12 +209,6 @@ impl Lesson {
                 && self.goals().next().is_none()
     }
 
-    /// Whether the goal of the present step names this Pod.
-    #[must_use]
-    pub fn is_about(&self, pod: &Pod) -> bool {
-        crate::staging::is_named_by_goal(&self.scenario, self.current, pod)
-    }
-
     /// Whether the present step has no goal and is done when the learner has read it.
     #[must_use]
     pub fn awaits_reading(&self) -> bool {
@@ -256,7 +249,7 @@ impl Lesson {
 
     /// The objects and container exits that goals read.
     #[must_use]
-    pub fn observed(&self) -> &ObservedObjects {
+    pub(crate) fn observed(&self) -> &ObservedObjects {
         &self.observed
     }
 
@@ -278,7 +271,7 @@ impl Lesson {
     /// Evaluates the goals; returns the inputs of the timeline that are due, and those that answer
     /// words such as `hint`. Called every 100 ms of simulated time. The caller gives each input to
     /// [`Self::apply_input`] and to the cluster.
-    pub fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
+    pub(crate) fn observe(&mut self, cluster: &Cluster) -> Vec<Input> {
         let step = self.current;
         self.observed.sync(cluster);
         self.tries.observe(cluster);
@@ -337,7 +330,7 @@ impl Lesson {
     }
 
     /// Applies an input if it stands for a [`LessonAction`].
-    pub fn apply_input(&mut self, input: &Input, now: SimTime) {
+    pub(crate) fn apply_input(&mut self, input: &Input, now: SimTime) {
         self.tries.note_input(input, now);
         self.waiver.note_input(input);
         if let Some(act) = LessonAction::of_input(input) {

@@ -145,7 +145,7 @@ impl Scenario {
     }
 
     #[must_use]
-    pub fn goals(&self) -> &Arc<Goals> {
+    pub(crate) fn goals(&self) -> &Arc<Goals> {
         self.goals.get_or_init(|| Arc::new(Goals::compile(self.spec())))
     }
 

@@ -298,7 +298,7 @@ impl Schedule {
 
     /// The step that the first held cue waits for.
     #[must_use]
-    pub fn awaited_step(&self) -> Option<usize> {
+    pub(crate) fn awaited_step(&self) -> Option<usize> {
         self.cues.get(self.held?)?.after_step
     }
 

@@ -62,7 +62,7 @@ impl SecretValues {
     }
 
     #[must_use]
-    pub fn in_text(text: &str) -> Self {
+    pub(crate) fn in_text(text: &str) -> Self {
         Self::in_files([("", text.as_bytes())])
     }
 

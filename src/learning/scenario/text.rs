@@ -110,7 +110,7 @@ impl Text {
 
     /// The tags of the languages in which it is written.
     #[must_use]
-    pub fn tags(&self) -> Vec<&str> {
+    pub(crate) fn tags(&self) -> Vec<&str> {
         match self {
             Self::Empty => Vec::new(),
             Self::Plain(_) => vec!["en"],

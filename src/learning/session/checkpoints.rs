@@ -23,13 +23,13 @@ const BYTES_PER_OBJECT: u64 = 10 << 10;
 const COUNT_MIN: usize = 2;
 
 #[derive(Clone)]
-pub struct Checkpoints {
+pub(crate) struct Checkpoints {
     all: Vec<Arc<Checkpoint>>,
     interval: SimDuration,
 }
 
 /// The state of a session at an instant.
-pub struct Checkpoint {
+pub(crate) struct Checkpoint {
     pub at: SimTime,
     pub cluster: Cluster,
     pub lesson: Lesson,
@@ -45,18 +45,18 @@ impl Default for Checkpoints {
 
 impl Checkpoints {
     #[must_use]
-    pub fn is_due(&self, now: SimTime) -> bool {
+    pub(crate) fn is_due(&self, now: SimTime) -> bool {
         self.all.last().is_none_or(|last| now.since(last.at) >= self.interval)
     }
 
     /// Makes no more checkpoints and keeps only the first. A rewind then replays the whole run, and
     /// memory of compacted revisions of etcd is freed.
-    pub fn disable(&mut self) {
+    pub(crate) fn disable(&mut self) {
         self.all.truncate(1);
         self.interval = SimDuration::from_micros(u64::MAX);
     }
 
-    pub fn push(&mut self, checkpoint: Checkpoint) {
+    pub(crate) fn push(&mut self, checkpoint: Checkpoint) {
         let cluster = &checkpoint.cluster;
         // Files and logs that keep changing are in every checkpoint anew.
         let data = (cluster.held_bytes() / BYTES_PER_OBJECT) as usize;
@@ -81,7 +81,7 @@ impl Checkpoints {
     /// The last checkpoint that is not later than `at`, which must not be before the learner's
     /// arrival.
     #[must_use]
-    pub fn latest_until(&self, at: SimTime) -> &Checkpoint {
+    pub(crate) fn latest_until(&self, at: SimTime) -> &Checkpoint {
         let found = self.all.iter().rev().find(|checkpoint| checkpoint.at <= at);
         found.expect("the checkpoint of the arrival is never dropped")
     }
@@ -90,7 +90,7 @@ impl Checkpoints {
         self.all.retain(|checkpoint| checkpoint.journal_len <= entries);
     }
 
-    pub fn truncate_after(&mut self, at: SimTime) {
+    pub(crate) fn truncate_after(&mut self, at: SimTime) {
         self.all.retain(|checkpoint| checkpoint.at <= at);
     }
 }

@@ -53,16 +53,16 @@ pub use podlab_cluster::access;
 pub use podlab_cluster::external::{ExternalMessage, ExternalResponse as CallAnswer};
 pub use podlab_cluster::hall;
 pub use podlab_cluster::trace::{
-    Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, TraceHop, Waypoint,
+    Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, Waypoint,
 };
 pub use podlab_cluster::view::ComponentState;
 pub use podlab_cluster::workstation;
 pub use podlab_cluster::{
-    Cluster, ComponentName, ControlPlaneNode, EndedRequest, ExceededLimit, Fault, Input,
-    MachineNetwork, NameServerState, is_system_namespace,
+    Cluster, ComponentName, ControlPlaneNode, ExceededLimit, Fault, Input, MachineNetwork,
+    NameServerState, is_system_namespace,
 };
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
-pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};
+pub use podlab_controllers::{RollingUpdateStatus, RolloutStatus};
 pub use podlab_etcd::raft::Payload;
 pub use podlab_guest_program::prometheus::{AlertInstance, Monitor};
 pub use podlab_kubectl::StreamName;

@@ -110,11 +110,6 @@ impl Progress {
         }
     }
 
-    /// Records the result of an exam, once it has ended.
-    pub fn record_result(&mut self, lesson: &Lesson) {
-        self.record_result_as(lesson.scenario().name(), lesson);
-    }
-
     /// With the names of their exams, the latest first.
     #[must_use]
     pub fn results(&self) -> Vec<(&str, &ExamResult)> {

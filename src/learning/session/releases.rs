@@ -151,7 +151,7 @@ impl Default for ReleaseHistory {
 
 impl ReleaseHistory {
     /// Takes a sample if one is due.
-    pub fn sample(&mut self, cluster: &Cluster) {
+    pub(crate) fn sample(&mut self, cluster: &Cluster) {
         if !self.0.is_due(cluster.now()) {
             return;
         }
@@ -160,7 +160,7 @@ impl ReleaseHistory {
         self.0.skip(cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE);
     }
 
-    pub fn truncate_after(&mut self, at: SimTime) {
+    pub(crate) fn truncate_after(&mut self, at: SimTime) {
         self.0.truncate_after(at);
     }
 

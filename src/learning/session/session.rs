@@ -268,7 +268,7 @@ impl Session {
     }
 
     /// [`Session::kubectl`] with a standard input.
-    pub fn kubectl_with(&mut self, line: &str, stdin: Option<String>) -> u64 {
+    pub(crate) fn kubectl_with(&mut self, line: &str, stdin: Option<String>) -> u64 {
         self.start(|invocation, files| Input::Kubectl {
             invocation,
             line: line.to_owned(),

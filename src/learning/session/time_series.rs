@@ -33,12 +33,12 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
     }
 
     /// Leaves out the next `count` samples.
-    pub fn skip(&mut self, count: usize) {
+    pub(crate) fn skip(&mut self, count: usize) {
         self.next_at += self.interval * count as u64;
     }
 
     /// Takes a sample if one is due.
-    pub fn sample(&mut self, now: SimTime, all: impl FnOnce() -> Vec<(Key, Value)>) {
+    pub(crate) fn sample(&mut self, now: SimTime, all: impl FnOnce() -> Vec<(Key, Value)>) {
         if !self.is_due(now) {
             return;
         }
@@ -58,7 +58,7 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
         series.retain(|_, values| !values.is_empty());
     }
 
-    pub fn truncate_after(&mut self, at: SimTime) {
+    pub(crate) fn truncate_after(&mut self, at: SimTime) {
         for values in Arc::make_mut(&mut self.series).values_mut() {
             values.retain(|(sampled_at, _)| *sampled_at <= at);
         }
@@ -66,7 +66,11 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
     }
 
     /// The samples of a key up to `now`, oldest first.
-    pub fn values(&self, key: &Key, now: SimTime) -> impl Iterator<Item = (SimTime, &Value)> {
+    pub(crate) fn values(
+        &self,
+        key: &Key,
+        now: SimTime,
+    ) -> impl Iterator<Item = (SimTime, &Value)> {
         let values = self.series.get(key).into_iter().flatten();
         values.filter(move |(at, _)| *at <= now).map(|(at, value)| (*at, value))
     }

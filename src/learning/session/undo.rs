@@ -212,7 +212,7 @@ fn clear_line(session: &mut Session, terminal: u8) {
 
 /// The last one that began no later than `until`.
 #[must_use]
-pub fn last_change(session: &Session, until: SimTime) -> Option<Change> {
+pub(crate) fn last_change(session: &Session, until: SimTime) -> Option<Change> {
     let mut entries = session.journal.entries().iter().enumerate();
     let other = entries.rfind(|(index, entry)| {
         entry.at <= until && is_change(&entry.input) && !session.timeline_entries.contains(index)

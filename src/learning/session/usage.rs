@@ -86,14 +86,14 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
 
 impl UsageHistory {
     /// Takes a sample if one is due.
-    pub fn sample(&mut self, cluster: &Cluster) {
+    pub(crate) fn sample(&mut self, cluster: &Cluster) {
         if self.0.is_due(cluster.now()) {
             self.0.sample(cluster.now(), || samples(cluster));
             self.0.skip((cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE).min(SKIPPED_MAX));
         }
     }
 
-    pub fn truncate_after(&mut self, at: SimTime) {
+    pub(crate) fn truncate_after(&mut self, at: SimTime) {
         self.0.truncate_after(at);
     }
 

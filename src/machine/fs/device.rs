@@ -4,9 +4,9 @@
 use super::tree::{Directory, File, Meta, Node};
 
 /// `S_IFCHR` in a mode. Source: inode(7).
-pub const CHARACTER_DEVICE: u16 = 0o020_000;
+pub(crate) const CHARACTER_DEVICE: u16 = 0o020_000;
 /// The size of `/dev` and `/dev/shm`. Source: containerd, `pkg/oci/mounts.go`.
-pub const TMPFS_SIZE: u64 = 64 << 20;
+pub(crate) const TMPFS_SIZE: u64 = 64 << 20;
 
 impl Meta {
     #[must_use]
@@ -31,7 +31,7 @@ pub fn directory() -> Directory {
 }
 
 /// The high bytes of Knuth's MMIX linear congruential generator.
-pub fn random_bytes(state: &mut u64, count: usize) -> Vec<u8> {
+pub(crate) fn random_bytes(state: &mut u64, count: usize) -> Vec<u8> {
     // Short reads cost more CPU time for each byte, which keeps an endless reader cheap to
     // simulate.
     let mut bytes = vec![0; count.min(64)];

@@ -42,7 +42,7 @@ impl Disk {
 
     /// How many files it can hold.
     #[must_use]
-    pub fn inodes(&self) -> u64 {
+    pub(crate) fn inodes(&self) -> u64 {
         self.capacity / BYTES_PER_INODE
     }
 
@@ -190,7 +190,7 @@ pub struct View<'a> {
 }
 
 /// Files that the runtime mounts into every container.
-pub const POD_FILES: [&str; 3] = ["etc/hosts", "etc/hostname", "etc/resolv.conf"];
+pub(crate) const POD_FILES: [&str; 3] = ["etc/hosts", "etc/hostname", "etc/resolv.conf"];
 
 impl View<'_> {
     /// A path as seen from the root of the container.

@@ -117,7 +117,7 @@ impl Registry {
     }
 
     /// The names of the tools that every image of this flavour has.
-    pub fn tools_of(&self, flavour: Flavour) -> impl Iterator<Item = &'static str> {
+    pub(crate) fn tools_of(&self, flavour: Flavour) -> impl Iterator<Item = &'static str> {
         self.names_where(move |installed| match installed {
             Installed::Everywhere => true,
             Installed::Busybox | Installed::BusyboxAndNodes => flavour == Flavour::Busybox,

@@ -55,7 +55,7 @@ impl Knowledge {
 
     /// Whether the real image may have any file.
     #[must_use]
-    pub fn lacks_files(self) -> bool {
+    pub(crate) fn lacks_files(self) -> bool {
         matches!(self, Self::Nothing | Self::Base)
     }
 

@@ -58,7 +58,7 @@ impl Store {
         self.images.insert(image.reference.to_string(), image).is_none()
     }
 
-    pub fn remove(&mut self, name: &str) -> Option<Arc<Image>> {
+    pub(crate) fn remove(&mut self, name: &str) -> Option<Arc<Image>> {
         let key = self.get(name)?.reference.to_string();
         self.images.remove(&key)
     }
@@ -69,7 +69,7 @@ impl Store {
 
     /// The time until a pull that starts now succeeds or fails. `speed` is in bytes per second.
     #[must_use]
-    pub fn pull_duration(
+    pub(crate) fn pull_duration(
         &self,
         pull: &Pull,
         catalogue: &Catalogue,
@@ -100,7 +100,7 @@ impl Store {
     }
 
     /// The pulled image, or containerd's error message.
-    pub fn pull_result(
+    pub(crate) fn pull_result(
         &self,
         pull: &Pull,
         catalogue: &Catalogue,

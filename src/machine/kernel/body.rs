@@ -33,12 +33,12 @@ impl Body {
 
     /// The outcome of the handler for `signal`; `None` if there is no handler.
     #[must_use]
-    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+    pub(crate) fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
         self.guest()?.handles(signal)
     }
 
     /// Queues a signal for its handler.
-    pub fn queue_signal(&mut self, signal: Signal) {
+    pub(crate) fn queue_signal(&mut self, signal: Signal) {
         if let Some(guest) = self.guest_mut() {
             guest.on_signal(signal);
         }
@@ -46,7 +46,7 @@ impl Body {
 
     /// Whether exited children are reaped without an explicit `wait`.
     #[must_use]
-    pub fn auto_reaps(&self) -> bool {
+    pub(crate) fn auto_reaps(&self) -> bool {
         self.service().is_some_and(Service::reaps_children)
     }
 

@@ -5,7 +5,7 @@ use super::container::Container;
 use crate::cri::Cgroup;
 
 /// The period of the scheduler's quota, in microseconds. Source: `QuotaPeriod` of `pkg/kubelet/cm`.
-pub const CFS_PERIOD: u64 = 100_000;
+pub(crate) const CFS_PERIOD: u64 = 100_000;
 
 /// The names that [`Kernel::cgroup_file`] knows.
 pub(super) const CGROUP_FILES: [&str; 12] = [

@@ -71,7 +71,7 @@ impl Kernel<'_> {
         Received::Message(message)
     }
 
-    pub fn close_channel(&mut self, id: ChannelId, cause: CauseId) {
+    pub(crate) fn close_channel(&mut self, id: ChannelId, cause: CauseId) {
         if self.sandbox.channels.remove(&id).is_some() {
             let sandbox = self.sandbox.id;
             self.emit(cause, MachineEventKind::ChannelClosed { channel: id, sandbox });

@@ -65,7 +65,7 @@ pub struct Container {
 impl Container {
     /// Inodes used beyond those of the image.
     #[must_use]
-    pub fn inodes(&self) -> u64 {
+    pub(crate) fn inodes(&self) -> u64 {
         if self.root.is_same_as(&self.image.root) {
             return 0;
         }
@@ -120,7 +120,7 @@ impl Container {
         self.config.group.unwrap_or(if self.config.user.is_some() { 0 } else { self.image.group })
     }
 
-    pub fn record_signal(&mut self, record: SignalRecord) {
+    pub(crate) fn record_signal(&mut self, record: SignalRecord) {
         if self.signal_records.len() == SIGNAL_RECORDS_MAX {
             self.signal_records.remove(0);
         }
@@ -128,13 +128,13 @@ impl Container {
     }
 
     /// Does nothing before the first signal: earlier exits are routine.
-    pub fn record_process_exit(&mut self, end: impl FnOnce() -> ProcessExit) {
+    pub(crate) fn record_process_exit(&mut self, end: impl FnOnce() -> ProcessExit) {
         if !self.signal_records.is_empty() && self.process_exits.len() < SIGNAL_RECORDS_MAX {
             self.process_exits.push(end());
         }
     }
 
-    pub fn mark_exited(&mut self, exit: Exit) {
+    pub(crate) fn mark_exited(&mut self, exit: Exit) {
         self.state = ContainerState::Exited;
         self.exit = Some(exit);
         self.init = None;

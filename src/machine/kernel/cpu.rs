@@ -20,7 +20,7 @@ pub const BUILTIN_COST: u64 = 10;
 /// ms for `/bin/true`, both in dash.
 pub const FORK_COST: u64 = 1_000;
 /// The cost of an `execve`, in microseconds: the difference between the two measurements above.
-pub const EXEC_COST: u64 = 500;
+pub(crate) const EXEC_COST: u64 = 500;
 /// The cost of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small
 /// pipes and small disks manage.
 pub const KIB_COST: u64 = 20;
@@ -63,7 +63,7 @@ impl CpuAccount {
 
     /// A child's account: the same lead over the clock, with zeroed totals.
     #[must_use]
-    pub fn inherited(self) -> Self {
+    pub(crate) fn inherited(self) -> Self {
         Self { total: 0, throttled_micros: 0, ..self }
     }
 
@@ -83,7 +83,7 @@ impl CpuAccount {
     }
 
     #[must_use]
-    pub fn throttled_micros(&self) -> u64 {
+    pub(crate) fn throttled_micros(&self) -> u64 {
         self.throttled_micros
     }
 
@@ -94,7 +94,7 @@ impl CpuAccount {
 
     /// Ends a suspension for a signal. At most once per instant, or two processes that signal each
     /// other would run for free.
-    pub fn interrupt(&mut self, now: SimTime) {
+    pub(crate) fn interrupt(&mut self, now: SimTime) {
         if self.interrupted_at != Some(now) {
             self.interrupted_at = Some(now);
             self.total = self.spent(now);

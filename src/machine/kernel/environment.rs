@@ -26,7 +26,11 @@ impl Default for Variables {
 
 impl Variables {
     #[must_use]
-    pub fn of_container(config: Arc<ContainerConfig>, image: Arc<Image>, hostname: &str) -> Self {
+    pub(crate) fn of_container(
+        config: Arc<ContainerConfig>,
+        image: Arc<Image>,
+        hostname: &str,
+    ) -> Self {
         Self::Container { config, image, hostname: hostname.to_owned() }
     }
 

@@ -133,7 +133,7 @@ impl Kernel<'_> {
     }
 
     /// Connects a client to the streams of a running container. No process is started.
-    pub fn start_attach(
+    pub(crate) fn start_attach(
         &mut self,
         exec: ExecId,
         container: ContainerId,
@@ -157,7 +157,7 @@ impl Kernel<'_> {
     }
 
     /// Delivers input from the client.
-    pub fn write_stdin(&mut self, exec: ExecId, bytes: &[u8], cause: CauseId) {
+    pub(crate) fn write_stdin(&mut self, exec: ExecId, bytes: &[u8], cause: CauseId) {
         match self.stdin_sink(exec) {
             Some(StdinSink::Pipe(open)) => self.push_pipe(open, bytes),
             Some(StdinSink::Terminal(id)) => self.terminal_input(id, bytes, cause),
@@ -166,7 +166,7 @@ impl Kernel<'_> {
     }
 
     /// Handles EOF on the client's stdin.
-    pub fn close_stdin(&mut self, exec: ExecId) {
+    pub(crate) fn close_stdin(&mut self, exec: ExecId) {
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
         match &mut session.io {
             SessionIo::Streaming(stdin_sink) => {
@@ -199,7 +199,7 @@ impl Kernel<'_> {
     }
 
     /// Handles a client disconnect: discards further output and hangs up the terminal.
-    pub fn hang_up(&mut self, exec: ExecId, cause: CauseId) {
+    pub(crate) fn hang_up(&mut self, exec: ExecId, cause: CauseId) {
         self.close_stdin(exec);
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
         match std::mem::replace(&mut session.io, SessionIo::Disconnected) {
@@ -225,7 +225,7 @@ impl Kernel<'_> {
     }
 
     /// Ends a session whose main process has exited.
-    pub fn finish_exec(&mut self, exec: ExecId, status: ExitStatus) {
+    pub(crate) fn finish_exec(&mut self, exec: ExecId, status: ExitStatus) {
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };
         match session.io {
             SessionIo::Streaming(Some(StdinSink::Pipe(open))) => self.release(open),
@@ -258,7 +258,7 @@ impl Kernel<'_> {
     }
 
     /// Kills a timed-out exec and its descendants.
-    pub fn time_out_exec(&mut self, exec: ExecId) {
+    pub(crate) fn time_out_exec(&mut self, exec: ExecId) {
         let Some(first) = self.exec_process(exec) else { return };
         // The session goes first, or the exit of its process would report it as finished.
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };

@@ -45,7 +45,7 @@ impl Kernel<'_> {
     }
 
     /// The children of a process, zombies included.
-    pub fn children(&self, parent: HostPid) -> impl Iterator<Item = HostPid> {
+    pub(crate) fn children(&self, parent: HostPid) -> impl Iterator<Item = HostPid> {
         self.sandbox
             .processes
             .values()
@@ -68,7 +68,7 @@ impl Kernel<'_> {
     }
 
     /// Ends a container: its first process as given, every other process by `SIGKILL`.
-    pub fn exit_container(&mut self, id: ContainerId, status: ExitStatus, cause: CauseId) {
+    pub(crate) fn exit_container(&mut self, id: ContainerId, status: ExitStatus, cause: CauseId) {
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let Some(first) = container.init.take() else { return };
 

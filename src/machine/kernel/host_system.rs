@@ -54,7 +54,7 @@ impl HostSystem {
 
 /// The process of a service that has been started again since the installation.
 #[derive(Clone, Debug)]
-pub struct ServiceProcess {
+pub(crate) struct ServiceProcess {
     pub pid: u32,
     pub command: Arc<str>,
 }

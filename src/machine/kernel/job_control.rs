@@ -84,7 +84,7 @@ impl Kernel<'_> {
 
     /// Without job control every process is.
     #[must_use]
-    pub fn is_in_foreground(&self, id: PipeId, host: HostPid) -> bool {
+    pub(crate) fn is_in_foreground(&self, id: PipeId, host: HostPid) -> bool {
         let own = self.sandbox.processes.get(&host).map(|process| process.group);
         self.foreground_group(id).is_none_or(|group| own == Some(group))
     }

@@ -55,7 +55,7 @@ pub struct LineEditor {
 
 impl LineEditor {
     /// Activates the shell's editor. Returns the type-ahead, to be echoed again after the prompt.
-    pub fn start_editing(&mut self) -> Vec<u8> {
+    pub(crate) fn start_editing(&mut self) -> Vec<u8> {
         self.is_editing = true;
         self.history_index = self.history.len();
         self.line.iter().collect::<String>().into_bytes()

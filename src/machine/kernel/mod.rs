@@ -51,7 +51,7 @@ use crate::cri::{ContainerId, MachineEvent, MachineEventKind};
 use crate::fs::View;
 
 /// The initial umask of container processes.
-pub const UMASK: u16 = 0o022;
+pub(crate) const UMASK: u16 = 0o022;
 
 /// One sandbox at one instant, with what it shares with the rest of the machine.
 #[derive(Debug)]

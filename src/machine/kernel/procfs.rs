@@ -146,7 +146,7 @@ impl Kernel<'_> {
 
     /// The text of such a file as a process sees it; `None` when the path is none of them.
     #[must_use]
-    pub fn pseudo_file(&self, reader: HostPid, path: &str) -> Option<String> {
+    pub(crate) fn pseudo_file(&self, reader: HostPid, path: &str) -> Option<String> {
         let process = self.sandbox.processes.get(&reader)?;
         if let Some(name) = path.strip_prefix("/sys/fs/cgroup/") {
             return self.cgroup_file(self.sandbox.containers.get(&process.container?)?, name);

@@ -61,7 +61,7 @@ impl Kernel<'_> {
     }
 
     /// Handles an expired timer, unless a newer one superseded it.
-    pub fn wake(&mut self, host: HostPid, generation: u32) {
+    pub(crate) fn wake(&mut self, host: HostPid, generation: u32) {
         let process = self.sandbox.processes.get(&host);
         if process.is_some_and(|process| process.timer_generation == generation) {
             self.sandbox.make_ready(host);
@@ -135,7 +135,7 @@ impl Kernel<'_> {
     }
 
     /// OOM-kills the container of a process that needs more memory than podlab can hold.
-    pub fn oom_kill(&mut self, host: HostPid) -> bool {
+    pub(crate) fn oom_kill(&mut self, host: HostPid) -> bool {
         let Some(process) = self.sandbox.processes.get(&host) else { return false };
         let Some(id) = process.container else { return false };
         let cause = process.cause;

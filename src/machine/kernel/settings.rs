@@ -8,12 +8,12 @@ use podlab_engine::{SortedMap, SortedSet};
 
 use crate::fs::{Directory, File, Node, path};
 
-pub const IP_FORWARD: &str = "net.ipv4.ip_forward";
+pub(crate) const IP_FORWARD: &str = "net.ipv4.ip_forward";
 pub const BR_NETFILTER: &str = "br_netfilter";
 /// Where Ubuntu's installer puts the swap file.
-pub const SWAP_FILE: &str = "/swap.img";
+pub(crate) const SWAP_FILE: &str = "/swap.img";
 /// 2 GiB without the page of its header.
-pub const SWAP_BYTES: u64 = (2 << 30) - 4_096;
+pub(crate) const SWAP_BYTES: u64 = (2 << 30) - 4_096;
 
 pub const FSTAB: &str = "/etc/fstab";
 pub(crate) const FSTAB_ROOT: &str = "/dev/vda1\t/\text4\tdefaults\t0\t1\n";
@@ -140,7 +140,7 @@ impl KernelSettings {
     }
 
     /// The parameters in which the machine may differ from others.
-    pub fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(crate) fn parameters(&self) -> impl Iterator<Item = (&str, &str)> {
         let forwarding = (IP_FORWARD, if self.is_plain { "0" } else { "1" });
         let bridge = BRIDGE_PARAMETERS.into_iter().filter(|_| self.has_module(BR_NETFILTER));
         let defaults = bridge.map(|name| (name, "1")).chain([forwarding]);

@@ -131,14 +131,14 @@ impl Shared {
     }
 
     /// A process number of the machine's own namespace.
-    pub fn allocate_pid(&mut self) -> HostPid {
+    pub(crate) fn allocate_pid(&mut self) -> HostPid {
         self.last_pid += 1;
         HostPid(self.last_pid)
     }
 
     /// The number that the next process will have.
     #[must_use]
-    pub fn next_host_pid(&self) -> u32 {
+    pub(crate) fn next_host_pid(&self) -> u32 {
         self.last_pid + 1
     }
 

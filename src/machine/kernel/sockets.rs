@@ -79,7 +79,7 @@ impl Kernel<'_> {
     }
 
     /// Closes the ports of an exited process and resets its connections.
-    pub fn drop_sockets(&mut self, host: HostPid, cause: CauseId, ports: &[u16]) {
+    pub(crate) fn drop_sockets(&mut self, host: HostPid, cause: CauseId, ports: &[u16]) {
         for port in ports {
             self.stop_listening(*port, cause);
         }
@@ -97,7 +97,7 @@ impl Kernel<'_> {
 
     /// Hands an inbound request to the listener and schedules the response; refuses at once if
     /// there is no listener.
-    pub fn accept_request(
+    pub(crate) fn accept_request(
         &mut self,
         socket: SocketId,
         request: HttpRequest,
@@ -195,13 +195,13 @@ impl Kernel<'_> {
     }
 
     /// A bare TCP connection, which succeeds if there is a listener.
-    pub fn connect(&mut self, socket: SocketId, listens: bool, cause: CauseId) {
+    pub(crate) fn connect(&mut self, socket: SocketId, listens: bool, cause: CauseId) {
         let outcome = if listens { SocketOutcome::Connected } else { SocketOutcome::Refused };
         self.emit(cause, MachineEventKind::SocketDone { socket, outcome, took: SimDuration::ZERO });
     }
 
     /// Sends a response once its processing time has elapsed.
-    pub fn send_response(&mut self, socket: SocketId) {
+    pub(crate) fn send_response(&mut self, socket: SocketId) {
         let Some(open) = self.sandbox.connections.get(&socket) else { return };
         let Some(response) = open.response.clone() else { return };
         let server = open.server;
@@ -210,7 +210,7 @@ impl Kernel<'_> {
     }
 
     /// Drops a connection that the client has closed.
-    pub fn abort_connection(&mut self, socket: SocketId) {
+    pub(crate) fn abort_connection(&mut self, socket: SocketId) {
         let Some(open) = self.take_connection(socket) else { return };
         self.finish_request(open.server);
     }
@@ -308,7 +308,7 @@ impl Kernel<'_> {
     }
 
     /// Stores the result of an outbound request and wakes the process.
-    pub fn complete_request(&mut self, request: OutgoingId, result: OutgoingResult) {
+    pub(crate) fn complete_request(&mut self, request: OutgoingId, result: OutgoingResult) {
         if let Some(pending) = self.sandbox.pending_requests.get_mut(&request) {
             pending.result = Some(result);
             let process = pending.process;
@@ -329,7 +329,7 @@ impl Kernel<'_> {
     }
 
     #[must_use]
-    pub fn process_start_time(&self, host: HostPid) -> SimTime {
+    pub(crate) fn process_start_time(&self, host: HostPid) -> SimTime {
         self.sandbox.processes.get(&host).map_or(SimTime::ZERO, |process| process.started_at)
     }
 }

@@ -65,7 +65,7 @@ impl Kernel<'_> {
     ///
     /// # Errors
     /// [`Errno::NotFound`], [`Errno::Denied`], [`Errno::IsDirectory`], [`Errno::ExecFormat`].
-    pub fn find_command(
+    pub(crate) fn find_command(
         &mut self,
         container: ContainerId,
         user: u32,
@@ -252,7 +252,7 @@ impl Kernel<'_> {
 
     /// Asks the registry for the code of a command.
     #[must_use]
-    pub fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
+    pub(crate) fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
         let ResolvedCommand { executable, argv, .. } = command;
         let launch = Launch { executable, argv, env, pid, now: self.now };
         Body::Guest(self.shared.guests.load(&launch))

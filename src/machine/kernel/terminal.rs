@@ -24,7 +24,7 @@ const CTRL_Z: u8 = 0x1a;
 const DEFAULT_SIZE: (u16, u16) = (80, 24);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TerminalOwner {
+pub(crate) enum TerminalOwner {
     Exec(ExecId),
     /// A container with `tty: true`.
     Container(ContainerId),
@@ -63,7 +63,7 @@ pub struct Terminal {
 
 impl Kernel<'_> {
     /// Terminals use pipe ids, so that processes can block on them in the same way.
-    pub fn new_terminal(&mut self, owner: TerminalOwner) -> PipeId {
+    pub(crate) fn new_terminal(&mut self, owner: TerminalOwner) -> PipeId {
         let id = PipeId(self.shared.allocate_id());
         let terminal = Terminal {
             owner,
@@ -151,7 +151,7 @@ impl Kernel<'_> {
         })
     }
 
-    pub fn terminal_input(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
+    pub(crate) fn terminal_input(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
         if let Some((host, mode)) = self.terminal_holder(id) {
             for byte in bytes {
                 self.key_input(id, *byte, mode, cause);

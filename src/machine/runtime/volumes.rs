@@ -130,21 +130,6 @@ impl Machine {
         result
     }
 
-    /// Writes a file as a container sees it (`kubectl cp`).
-    pub fn write_file(
-        &mut self,
-        now: SimTime,
-        id: ContainerId,
-        file: &str,
-        bytes: &[u8],
-    ) -> Result<(), Errno> {
-        let mut result = Err(Errno::NotFound);
-        self.with_view(now, id, |view| {
-            result = view.truncate(file).and_then(|()| view.write(file, None, bytes)).map(|_| ());
-        });
-        result
-    }
-
     /// Calls `act` with the files of a container as root sees them, if there is such a container.
     pub(super) fn with_view(
         &mut self,

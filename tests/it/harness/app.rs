@@ -7,7 +7,7 @@ use podlab_cli::play::Options;
 use podlab_cluster::Input;
 use podlab_scenario::Scenario;
 use podlab_session::attempt::complete_lines;
-use podlab_tui::screenshot::{Keys, run_keys_on};
+use podlab_tui::capture::screenshot::{Keys, run_keys_on};
 use podlab_tui::theme::Theme;
 use podlab_tui::{App, picture};
 

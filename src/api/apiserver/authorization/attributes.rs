@@ -98,18 +98,18 @@ impl<'a> Attributes<'a> {
     }
 
     #[must_use]
-    pub fn is_resource(&self) -> bool {
+    pub(crate) fn is_resource(&self) -> bool {
         self.path.is_empty()
     }
 
     #[must_use]
-    pub fn is_read_only(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         READ_VERBS.contains(&self.verb)
     }
 
     /// The value that the field selector requires for `field`; empty if none.
     #[must_use]
-    pub fn required_field(&self, field: &str) -> &'a str {
+    pub(crate) fn required_field(&self, field: &str) -> &'a str {
         required_value(self.fields, field)
     }
 

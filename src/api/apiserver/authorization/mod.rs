@@ -381,7 +381,7 @@ impl Authorizer {
 
 /// `status`, `scale`, …; empty for the object itself.
 #[must_use]
-pub fn subresource_name(subresource: Subresource) -> &'static str {
+pub(crate) fn subresource_name(subresource: Subresource) -> &'static str {
     match subresource {
         Subresource::None => "",
         Subresource::Status => "status",

@@ -65,7 +65,7 @@ impl Accept {
     }
 
     /// Like `parse`, for a resource that has no table; 406 if the client accepts nothing else.
-    pub fn parse_without_tables(header: &str) -> Result<Self, Box<Status>> {
+    pub(crate) fn parse_without_tables(header: &str) -> Result<Self, Box<Status>> {
         let others: Vec<&str> =
             header.split(',').filter(|range| !range.contains("as=Table")).collect();
         if others.is_empty() {

@@ -203,7 +203,7 @@ fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, 
 
 /// Whether the body of a deletion asks for a dry run; `None` without a body.
 #[must_use]
-pub fn is_dry_run(content_type: &str, bytes: &[u8]) -> Option<bool> {
+pub(crate) fn is_dry_run(content_type: &str, bytes: &[u8]) -> Option<bool> {
     if bytes.is_empty() {
         return None;
     }

@@ -128,7 +128,7 @@ impl Query {
     }
 
     /// Fails with 422 if a write option is invalid.
-    pub fn validate_write_options(&self, verb: Verb) -> Result<(), Box<Status>> {
+    pub(crate) fn validate_write_options(&self, verb: Verb) -> Result<(), Box<Status>> {
         let options = WriteOptions {
             field_manager: self.get("fieldManager").unwrap_or_default(),
             dry_run: self.all("dryRun").collect(),
@@ -153,7 +153,7 @@ impl Query {
     }
 
     /// The delete options in the query; 400 for a malformed parameter.
-    pub fn delete_options(&self) -> Result<DeleteOptions, Box<Status>> {
+    pub(crate) fn delete_options(&self) -> Result<DeleteOptions, Box<Status>> {
         Ok(DeleteOptions {
             grace_period_seconds: self.number("gracePeriodSeconds")?,
             propagation: self.get("propagationPolicy").and_then(propagation),
@@ -162,7 +162,7 @@ impl Query {
     }
 
     /// The log options in the query; 400 for a malformed parameter.
-    pub fn log_options(&self) -> Result<LogOptions, Box<Status>> {
+    pub(crate) fn log_options(&self) -> Result<LogOptions, Box<Status>> {
         Ok(LogOptions {
             container: self.text("container"),
             previous: self.is_true("previous"),
@@ -176,7 +176,7 @@ impl Query {
     }
 
     #[must_use]
-    pub fn exec_options(&self) -> ExecOptions {
+    pub(crate) fn exec_options(&self) -> ExecOptions {
         ExecOptions {
             container: self.text("container"),
             command: self.all("command").map(Arc::from).collect(),
@@ -194,7 +194,7 @@ fn form_decode(text: &str) -> String {
 }
 
 #[must_use]
-pub fn propagation(name: &str) -> Option<Propagation> {
+pub(crate) fn propagation(name: &str) -> Option<Propagation> {
     Propagation::from_name(name)
 }
 

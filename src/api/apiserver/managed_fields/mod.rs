@@ -24,6 +24,6 @@ mod update;
 
 pub(super) use apply::{ApplyRequest, apply};
 pub(super) use manager::{Managers, SubmittedManagers};
-pub use ownership::Ownership;
+pub(crate) use ownership::Ownership;
 pub(super) use ownership::{Submitted, Writer};
 pub(crate) use snapshot::same_meta;

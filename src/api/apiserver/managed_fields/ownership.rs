@@ -21,7 +21,7 @@ const NODE_CHAIN_DEPTH_MAX: u8 = 16;
 
 /// The field ownership of an object. Cloning it copies a pointer.
 #[derive(Clone, Debug, Default)]
-pub struct Ownership(Option<Arc<Node>>);
+pub(crate) struct Ownership(Option<Arc<Node>>);
 
 #[derive(Debug)]
 enum Node {
@@ -237,7 +237,7 @@ impl Ownership {
     }
 
     #[must_use]
-    pub fn with_managed_fields(&self, object: Object) -> Object {
+    pub(crate) fn with_managed_fields(&self, object: Object) -> Object {
         if self.0.is_none() {
             return object;
         }

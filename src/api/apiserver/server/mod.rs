@@ -188,7 +188,7 @@ impl ApiServer {
     }
 
     #[must_use]
-    pub fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.running
     }
 
@@ -199,13 +199,15 @@ impl ApiServer {
     }
 
     #[must_use]
-    pub fn watch_count(&self) -> usize {
+    #[cfg(test)]
+    pub(crate) fn watch_count(&self) -> usize {
         self.watches.len()
     }
 
     /// How many requests wait for etcd.
     #[must_use]
-    pub fn pending_count(&self) -> usize {
+    #[cfg(test)]
+    pub(crate) fn pending_count(&self) -> usize {
         self.pending.len()
     }
 

@@ -164,7 +164,7 @@ pub(super) fn remove(
             key: etcd_key.clone(),
             condition: Condition::ModRevision(entry.mod_revision),
         }],
-        success: [removed, put_record].into_iter().chain(allocations.ops(&key, cause)).collect(),
+        success: [removed, put_record].into_iter().chain(allocations.ops(cause)).collect(),
         failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
 

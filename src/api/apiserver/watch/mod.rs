@@ -173,6 +173,7 @@ impl Watches {
         }
     }
 
+    #[cfg(test)]
     pub(super) fn len(&self) -> usize {
         self.watches.len()
     }

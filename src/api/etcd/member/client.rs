@@ -11,7 +11,7 @@ use crate::raft::{Proposal, ProposalId};
 use crate::store::{Alarm, AlarmKind, Revision, Txn, Value};
 
 /// The largest request. Source: `server/embed/config.go`, `DefaultMaxRequestBytes`.
-pub const REQUEST_BYTES_MAX: u64 = 3 * 512 * 1024;
+pub(crate) const REQUEST_BYTES_MAX: u64 = 3 * 512 * 1024;
 /// How far applying may lag behind committing. Source: `server/etcdserver/v3_server.go`,
 /// `maxGapBetweenApplyAndCommitIndex`.
 const APPLY_GAP_MAX: u64 = 5000;
@@ -141,7 +141,7 @@ impl<V: Value> Member<V> {
         while let Some((number, pending)) = self.requests.take_expired(now, timeout) {
             self.raft.withdraw(number);
             let error = match pending.kind {
-                Kind::Read | Kind::Renew(_) => EtcdError::Timeout,
+                Kind::Read => EtcdError::Timeout,
                 Kind::Txn | Kind::Maintenance => self.timeout_error(now, pending.started),
             };
             out.push(pending.error_effect(error));

@@ -27,7 +27,7 @@ mod timeout;
 mod tests;
 
 pub use message::Message;
-pub use request::request_timeout;
+pub(crate) use request::request_timeout;
 pub use status::{Health, Status};
 
 /// A passive state machine: the caller must call [`Member::wake`] at [`Member::next_wake`].
@@ -166,16 +166,8 @@ impl<V: Value> Member<V> {
         self.peers.record_message(now, from);
         match message {
             Message::Raft(message) => self.raft.receive(now, from, message, &mut self.outputs),
-            Message::Renew { number, lease } => self.on_renew(now, from, number, lease, out),
-            Message::Renewed { number, result } => self.on_renewed(number, result, out),
         }
         self.process_outputs(now, out);
-    }
-
-    /// Reports that the connection to a peer was reset. Without this call the loss is noticed after
-    /// 5 s. It only affects which timeout error clients get.
-    pub fn disconnected(&mut self, from: MemberId) {
-        self.peers.remove(from);
     }
 
     /// Fires the timers that are due by `now`. An early call is harmless.
@@ -216,7 +208,8 @@ impl<V: Value> Member<V> {
     }
 
     #[must_use]
-    pub fn is_running(&self) -> bool {
+    #[cfg(test)]
+    pub(crate) fn is_running(&self) -> bool {
         self.raft.is_running()
     }
 

@@ -26,10 +26,6 @@ impl PeerConnections {
         connection.last_message = now;
     }
 
-    pub(super) fn remove(&mut self, peer: MemberId) {
-        self.0.remove(&peer);
-    }
-
     /// Whether `peer` has been connected continuously since before `start`.
     pub(super) fn is_connected_since(&self, now: SimTime, start: SimTime, peer: MemberId) -> bool {
         self.0.get(&peer).is_some_and(|connection| {

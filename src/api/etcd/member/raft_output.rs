@@ -138,6 +138,5 @@ impl<V: Value> Member<V> {
         for number in reads.map(|(number, _)| number).collect::<Vec<_>>() {
             self.fail(number, EtcdError::LeaderChanged, out);
         }
-        self.forward_pending_renewals(now, out);
     }
 }

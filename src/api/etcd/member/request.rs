@@ -4,7 +4,7 @@ use podlab_engine::{SequenceMap, SimDuration, SimTime};
 
 use crate::effect::{Effect, RequestId};
 use crate::error::EtcdError;
-use crate::store::{LeaseId, Value};
+use crate::store::Value;
 
 /// The part of the request timeout that is added to two election timeouts. Source:
 /// `server/config/config.go`, `ReqTimeout`.
@@ -15,7 +15,7 @@ pub(super) const READ_RETRY: SimDuration = SimDuration::from_millis(500);
 
 /// The request timeout: 7 s with etcd's election timeout of 1 s.
 #[must_use]
-pub fn request_timeout(election_timeout: SimDuration) -> SimDuration {
+pub(crate) fn request_timeout(election_timeout: SimDuration) -> SimDuration {
     DISK_AND_NETWORK + election_timeout * 2
 }
 
@@ -30,7 +30,6 @@ pub(super) struct Pending {
 pub(super) enum Kind {
     Txn,
     Read,
-    Renew(LeaseId),
     Maintenance,
 }
 
@@ -118,7 +117,7 @@ impl Pending {
         match self.kind {
             Kind::Txn => Effect::TxnDone { request, result: Err(error) },
             Kind::Read => Effect::ReadReady { request, result: Err(error) },
-            Kind::Renew(_) | Kind::Maintenance => Effect::AdminDone { request, result: Err(error) },
+            Kind::Maintenance => Effect::AdminDone { request, result: Err(error) },
         }
     }
 }

@@ -28,7 +28,7 @@ pub enum Change {
 
 impl Configuration {
     #[must_use]
-    pub fn from_voters(voters: impl IntoIterator<Item = MemberId>) -> Self {
+    pub(crate) fn from_voters(voters: impl IntoIterator<Item = MemberId>) -> Self {
         let mut configuration = Self::default();
         configuration.voters.extend(voters);
         configuration

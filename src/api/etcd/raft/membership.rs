@@ -68,7 +68,12 @@ impl<M: StateMachine> Raft<M> {
 
     /// Transfers leadership to `to`, as etcd does on graceful shutdown. New proposals are queued
     /// meanwhile.
-    pub fn transfer_leadership(&mut self, now: SimTime, to: MemberId, out: &mut Vec<Output<M>>) {
+    pub(crate) fn transfer_leadership(
+        &mut self,
+        now: SimTime,
+        to: MemberId,
+        out: &mut Vec<Output<M>>,
+    ) {
         if let Some(leadership) = &mut self.leadership
             && self.configuration.is_voter(to)
             && to != self.id
@@ -82,7 +87,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// Makes a stopped survivor the only member (`--force-new-cluster`): what was not committed is
     /// lost, and the other members must never come back.
-    pub fn force_new_cluster(&mut self) {
+    pub(crate) fn force_new_cluster(&mut self) {
         self.crash();
         self.log.truncate(self.commit + 1);
 

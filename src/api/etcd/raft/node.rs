@@ -84,7 +84,7 @@ pub struct Raft<M: StateMachine> {
 impl<M: StateMachine> Raft<M> {
     /// A member of a new group. All members of it are made with the same `configuration` and
     /// `machine`.
-    pub fn bootstrap(
+    pub(crate) fn bootstrap(
         id: MemberId,
         configuration: Configuration,
         machine: M,
@@ -104,7 +104,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// A member that joins an existing group: it starts with an empty log and waits for the leader.
-    pub fn joining(id: MemberId, machine: M, settings: Settings, random: Stream) -> Self {
+    pub(crate) fn joining(id: MemberId, machine: M, settings: Settings, random: Stream) -> Self {
         Self {
             id,
             settings,
@@ -156,7 +156,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Simulates a power failure: unpersisted state is lost.
-    pub fn crash(&mut self) {
+    pub(crate) fn crash(&mut self) {
         self.running = false;
         self.disk.crash();
         // Entries that had not reached the disk are gone.
@@ -178,7 +178,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Appends a proposal or forwards it to the leader. It is queued while there is no leader.
-    pub fn propose(
+    pub(crate) fn propose(
         &mut self,
         now: SimTime,
         number: u64,
@@ -190,18 +190,18 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Drops a proposal that is still queued.
-    pub fn withdraw(&mut self, number: u64) {
+    pub(crate) fn withdraw(&mut self, number: u64) {
         self.proposals.retain(|(other, _)| *other != number);
     }
 
     /// Starts a linearizable read. It is dropped without a leader or on message loss, so the caller
     /// must retry.
-    pub fn read_index(&mut self, now: SimTime, number: u64, out: &mut Vec<Output<M>>) {
+    pub(crate) fn read_index(&mut self, now: SimTime, number: u64, out: &mut Vec<Output<M>>) {
         self.reads.enqueue(number);
         self.process_ready(now, out);
     }
 
-    pub fn receive(
+    pub(crate) fn receive(
         &mut self,
         now: SimTime,
         from: MemberId,
@@ -237,7 +237,7 @@ impl<M: StateMachine> Raft<M> {
 
     /// When to call [`Self::wake`] next, if nothing else happens before.
     #[must_use]
-    pub fn next_wake(&self) -> Option<SimTime> {
+    pub(crate) fn next_wake(&self) -> Option<SimTime> {
         if !self.running {
             return None;
         }
@@ -245,12 +245,12 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Discards the entries that have been applied.
-    pub fn compact_log(&mut self) {
+    pub(crate) fn compact_log(&mut self) {
         self.log.compact(self.applied);
     }
 
     /// Sets the fsync latency, from the next write on.
-    pub fn set_fsync(&mut self, fsync: SimDuration) {
+    pub(crate) fn set_fsync(&mut self, fsync: SimDuration) {
         self.settings.fsync = fsync;
         self.disk.fsync = fsync;
     }

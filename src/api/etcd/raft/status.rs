@@ -76,17 +76,17 @@ impl<M: StateMachine> Raft<M> {
     }
 
     #[must_use]
-    pub fn id(&self) -> MemberId {
+    pub(crate) fn id(&self) -> MemberId {
         self.id
     }
 
     #[must_use]
-    pub fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.running
     }
 
     #[must_use]
-    pub fn role(&self) -> Role {
+    pub(crate) fn role(&self) -> Role {
         self.role
     }
 
@@ -96,7 +96,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     #[must_use]
-    pub fn leader(&self) -> Option<MemberId> {
+    pub(crate) fn leader(&self) -> Option<MemberId> {
         self.leader
     }
 
@@ -129,12 +129,12 @@ impl<M: StateMachine> Raft<M> {
     }
 
     #[must_use]
-    pub fn machine(&self) -> &M {
+    pub(crate) fn machine(&self) -> &M {
         &self.machine
     }
 
     /// Only for changing local state that is not replicated.
-    pub fn machine_mut(&mut self) -> &mut M {
+    pub(crate) fn machine_mut(&mut self) -> &mut M {
         &mut self.machine
     }
 }

@@ -48,7 +48,7 @@ impl Backend {
     }
 
     #[must_use]
-    pub fn fits_quota(&self, bytes: u64) -> bool {
+    pub(crate) fn fits_quota(&self, bytes: u64) -> bool {
         self.file + bytes < self.quota
     }
 

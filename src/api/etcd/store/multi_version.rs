@@ -153,13 +153,13 @@ impl<V: Value> Store<V> {
     }
 
     /// Sets the size at which the NOSPACE alarm goes off (`--quota-backend-bytes`).
-    pub fn set_quota(&mut self, bytes: u64) {
+    pub(crate) fn set_quota(&mut self, bytes: u64) {
         self.backend.set_quota(bytes);
     }
 
     /// Rewrites the file of the database without its free pages; returns how many bytes that gave
     /// back.
-    pub fn defragment(&mut self) -> u64 {
+    pub(crate) fn defragment(&mut self) -> u64 {
         self.backend.defragment()
     }
 

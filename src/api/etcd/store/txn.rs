@@ -116,7 +116,8 @@ impl<V> Txn<V> {
     }
 
     /// Deletes `key` if it was last written in `expected`; otherwise reads what is there.
-    pub fn delete(key: impl Into<Key>, expected: Revision) -> Self {
+    #[cfg(test)]
+    pub(crate) fn delete(key: impl Into<Key>, expected: Revision) -> Self {
         let key = key.into();
         Self::guarded(key.clone(), expected, Op::Delete(KeyRange::Key(key)))
     }
@@ -135,7 +136,7 @@ impl<V> Txn<V> {
     /// Whether either branch writes a value; such transactions are refused while the NOSPACE alarm
     /// is on.
     #[must_use]
-    pub fn has_put(&self) -> bool {
+    pub(crate) fn has_put(&self) -> bool {
         self.success.iter().chain(&self.failure).any(|op| matches!(op, Op::Put { .. }))
     }
 

@@ -83,7 +83,11 @@ impl<V: Value> Store<V> {
     ///
     /// # Errors
     /// [`EtcdError::LeaseNotFound`].
-    pub fn revoke(&mut self, id: LeaseId, events: &mut Vec<Event<V>>) -> Result<(), EtcdError> {
+    pub(crate) fn revoke(
+        &mut self,
+        id: LeaseId,
+        events: &mut Vec<Event<V>>,
+    ) -> Result<(), EtcdError> {
         let lease = self.leases.revoke(id).ok_or(EtcdError::LeaseNotFound)?;
 
         let first = events.len();
@@ -97,12 +101,12 @@ impl<V: Value> Store<V> {
         Ok(())
     }
 
-    pub fn raise_alarm(&mut self, alarm: Alarm) {
+    pub(crate) fn raise_alarm(&mut self, alarm: Alarm) {
         self.alarms.insert(alarm);
     }
 
     /// Disarms every alarm, as `etcdctl alarm disarm` does.
-    pub fn disarm_alarms(&mut self) {
+    pub(crate) fn disarm_alarms(&mut self) {
         self.alarms.clear();
     }
 

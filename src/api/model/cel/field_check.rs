@@ -109,14 +109,9 @@ fn is_struct(schema: &JSONSchemaProps) -> bool {
 }
 
 /// Returns the errors in `cel-go`'s format.
+/// `params` is the kind of the policy's parameters, if it is known.
 #[must_use]
-pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
-    undefined_fields_with_params(source, kind, None)
-}
-
-/// Like [`undefined_fields`], for a policy whose `params` are of a known kind.
-#[must_use]
-pub fn undefined_fields_with_params(source: &str, kind: Kind, params: Option<Kind>) -> Vec<String> {
+pub fn undefined_fields(source: &str, kind: Kind, params: Option<Kind>) -> Vec<String> {
     let Some(object) = type_of(kind) else { return Vec::new() };
     let params = params.and_then(type_of).unwrap_or(StaticType::Unknown);
     check(source, &[("object", object), ("oldObject", object), ("params", params)])
@@ -272,7 +267,7 @@ mod tests {
     use super::*;
 
     fn error_text(source: &str, kind: Kind) -> String {
-        undefined_fields(source, kind).join("\n")
+        undefined_fields(source, kind, None).join("\n")
     }
 
     #[test]

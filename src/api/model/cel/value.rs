@@ -120,7 +120,7 @@ pub fn entries_of(value: &Value) -> Vec<(String, Any)> {
 }
 
 /// Every JSON integer becomes a CEL `int`.
-pub fn from_json(value: &Value) -> Any {
+pub(crate) fn from_json(value: &Value) -> Any {
     match value {
         Value::Null => Box::new(CelNull),
         Value::Bool(bool) => flag(*bool),

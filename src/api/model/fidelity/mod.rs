@@ -17,6 +17,7 @@ use super::kind::Kind;
 
 /// A section of `docs/how-it-works/fidelity.md`. A test prints the text that the page must contain.
 struct Area {
+    #[cfg_attr(not(test), expect(dead_code, reason = "only that test reads it"))]
     title: &'static str,
     rows: &'static [Row],
 }
@@ -90,7 +91,8 @@ pub fn rows() -> Vec<Row> {
 
 /// The sections of `docs/how-it-works/fidelity.md`, which leave out what behaves as in Kubernetes.
 #[must_use]
-pub fn markdown() -> String {
+#[cfg(test)]
+pub(crate) fn markdown() -> String {
     let mut text = String::new();
     for Area { title, rows } in AREAS {
         text += &format!("## {title}\n\n");

@@ -29,7 +29,7 @@ pub enum Scalar {
 impl Scalar {
     /// `None` for maps and lists.
     #[must_use]
-    pub fn from_value(value: &Value) -> Option<Self> {
+    pub(crate) fn from_value(value: &Value) -> Option<Self> {
         Some(match value {
             Value::Null => Self::Null,
             Value::Bool(value) => Self::Bool(*value),
@@ -71,7 +71,7 @@ impl PathElement {
 
     /// As a key of `FieldsV1`: `f:spec`, `k:{"name":"app"}`, `v:"example.com/keep"`, `i:0`.
     #[must_use]
-    pub fn to_fields_v1_key(&self) -> String {
+    pub(crate) fn to_fields_v1_key(&self) -> String {
         match self {
             Self::Field(name) => format!("f:{name}"),
             Self::Key(keys) => {

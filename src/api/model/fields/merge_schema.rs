@@ -82,7 +82,7 @@ impl<'s> MergeSchema<'s> {
     }
 
     #[must_use]
-    pub fn for_custom_resource(schema: Option<&'s JSONSchemaProps>) -> Self {
+    pub(crate) fn for_custom_resource(schema: Option<&'s JSONSchemaProps>) -> Self {
         Self(Node::Custom(schema))
     }
 

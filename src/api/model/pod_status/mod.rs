@@ -106,7 +106,7 @@ impl LazyPodStatus {
 
     /// Builds the API's type only for one of the [`STANDARD_CONDITIONS`].
     #[must_use]
-    pub fn condition(&self, type_: &str) -> Option<&PodCondition> {
+    pub(crate) fn condition(&self, type_: &str) -> Option<&PodCondition> {
         let has_type = |condition: &&PodCondition| condition.type_ == type_;
         if STANDARD_CONDITIONS.contains(&type_) {
             self.expanded().conditions.iter().flatten().find(has_type)
@@ -152,7 +152,7 @@ impl LazyPodStatus {
 
     /// True if all containers are known to have the resources that `spec` asks for.
     #[must_use]
-    pub fn has_resources_of(&self, spec: &Arc<PodSpec>) -> bool {
+    pub(crate) fn has_resources_of(&self, spec: &Arc<PodSpec>) -> bool {
         let is_resizing = |one: &CompactContainer| {
             one.instance.as_ref().is_some_and(|it| it.actual_resources.is_some())
         };
@@ -189,13 +189,13 @@ impl LazyPodStatus {
 
     /// Whether it holds both forms.
     #[must_use]
-    pub fn is_expanded(&self) -> bool {
+    pub(crate) fn is_expanded(&self) -> bool {
         self.compact.is_some() && self.full.get().is_some()
     }
 
     /// The same status without the API's type, if that can be built again.
     #[must_use]
-    pub fn shrunk(this: &Arc<Self>) -> Arc<Self> {
+    pub(crate) fn shrunk(this: &Arc<Self>) -> Arc<Self> {
         match &this.compact {
             Some(compact) if this.full.get().is_some() => Arc::new(compact.clone().into()),
             _ => Arc::clone(this),

@@ -30,7 +30,7 @@ pub fn event_age(event: &Event, now: SimTime) -> String {
 /// The line of an event in a description: type, reason, age, source and message, with tabs between
 /// them.
 #[must_use]
-pub fn event_line(event: &Event, now: SimTime) -> String {
+pub(crate) fn event_line(event: &Event, now: SimTime) -> String {
     let age = event_age(event, now);
 
     // Events of the newer API name their component in another field.

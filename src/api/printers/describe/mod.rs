@@ -41,7 +41,7 @@ mod volume;
 mod workloads;
 mod writer;
 
-pub use event::{event_age, event_line};
+pub use event::event_age;
 pub use pod_template::raw as pod_template;
 pub use related::{Related, RelatedQuery, related_queries};
 

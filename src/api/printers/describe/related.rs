@@ -56,7 +56,7 @@ impl RelatedQuery {
 
 impl<'o> Related<'o> {
     /// All objects of one kind, in the order given.
-    pub fn of_kind<R: Resource>(&self) -> impl Iterator<Item = &'o Arc<R>> + use<'o, R> {
+    pub(crate) fn of_kind<R: Resource>(&self) -> impl Iterator<Item = &'o Arc<R>> + use<'o, R> {
         self.objects.iter().filter_map(R::of)
     }
 
@@ -84,7 +84,7 @@ impl<'o> Related<'o> {
 
     /// The events about `object`, oldest first.
     #[must_use]
-    pub fn events_of(&self, object: &Object) -> Vec<&'o Arc<Event>> {
+    pub(crate) fn events_of(&self, object: &Object) -> Vec<&'o Arc<Event>> {
         let mut events: Vec<_> =
             self.of_kind::<Event>().filter(|event| is_about(event, object)).collect();
         events.stable_sort_by_key(|event| event.last_timestamp.as_ref().map(|at| at.0));

@@ -78,7 +78,7 @@ impl PodSummary {
 
     /// The RESTARTS cell: `2 (10s ago)`.
     #[must_use]
-    pub fn restarts_text(&self, now: SimTime) -> String {
+    pub(crate) fn restarts_text(&self, now: SimTime) -> String {
         match &self.last_restart {
             Some(at) if self.restarts != 0 => {
                 format!("{} ({} ago)", self.restarts, date::since(Some(at), now))

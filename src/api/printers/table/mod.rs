@@ -40,9 +40,9 @@ mod typed;
 mod workloads;
 
 pub(crate) use networking::ingress_addresses;
-pub use node::roles as node_roles;
-pub use persistent_volume::access_modes;
-pub use requests::certificate_state;
+pub(crate) use node::roles as node_roles;
+pub(crate) use persistent_volume::access_modes;
+pub(crate) use requests::certificate_state;
 pub(crate) use storage_class::is_default_class;
 pub use typed::{column_type, typed_cells};
 

@@ -78,7 +78,7 @@ fn role_of<'a>((key, value): (&'a str, &'a str)) -> Option<&'a str> {
 
 /// The roles of a node, sorted.
 #[must_use]
-pub fn roles(meta: &metav1::ObjectMeta) -> Vec<&str> {
+pub(crate) fn roles(meta: &metav1::ObjectMeta) -> Vec<&str> {
     let labels = meta.label_map().iter().map(|(key, value)| (key.as_str(), value.as_str()));
     labels.filter_map(role_of).collect::<SortedSet<_>>().into_iter().collect()
 }

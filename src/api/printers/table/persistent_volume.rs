@@ -52,7 +52,7 @@ pub(super) fn cells(volume: &PersistentVolume, now: SimTime) -> Vec<String> {
 
 /// Access modes in short, in fixed order: `RWO,ROX`.
 #[must_use]
-pub fn access_modes(modes: Option<&[String]>) -> String {
+pub(crate) fn access_modes(modes: Option<&[String]>) -> String {
     let known = [
         ("ReadWriteOnce", "RWO"),
         ("ReadOnlyMany", "ROX"),

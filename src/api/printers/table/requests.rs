@@ -35,7 +35,7 @@ pub(super) fn csr_cells(request: &CertificateSigningRequest, now: SimTime) -> Ve
 
 /// Source: `extractCSRStatus`.
 #[must_use]
-pub fn certificate_state(request: &CertificateSigningRequest) -> String {
+pub(crate) fn certificate_state(request: &CertificateSigningRequest) -> String {
     let status = request.status.clone().unwrap_or_default();
     let types: Vec<&str> =
         status.conditions.or_empty().iter().map(|condition| condition.type_.as_str()).collect();

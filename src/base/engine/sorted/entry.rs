@@ -66,7 +66,7 @@ impl<'a, K, V> OccupiedEntry<'a, K, V> {
     }
 
     #[must_use]
-    pub fn into_mut(self) -> &'a mut V {
+    pub(crate) fn into_mut(self) -> &'a mut V {
         self.map.value_at_mut(self.at)
     }
 
@@ -74,7 +74,7 @@ impl<'a, K, V> OccupiedEntry<'a, K, V> {
         self.remove_entry().1
     }
 
-    pub fn remove_entry(self) -> (K, V) {
+    pub(crate) fn remove_entry(self) -> (K, V) {
         self.map.remove_at(self.at)
     }
 }

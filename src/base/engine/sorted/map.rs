@@ -99,11 +99,6 @@ impl<K, V> SortedMap<K, V> {
         Some(self.remove_at(Position::FIRST))
     }
 
-    pub fn pop_last(&mut self) -> Option<(K, V)> {
-        let index = self.chunks.last()?.len() - 1;
-        Some(self.remove_at(Position { chunk: self.chunks.len() - 1, index }))
-    }
-
     /// Visits the entries in order.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.retain_dyn(&mut keep);
@@ -338,26 +333,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         };
 
         Iter::new(&self.chunks, start, end)
-    }
-
-    /// Removes and returns the entries from `key` on.
-    #[must_use]
-    pub fn split_off<Q: Ord + ?Sized>(&mut self, key: &Q) -> Self
-    where
-        K: Borrow<Q>,
-    {
-        let at = self.first_from(key);
-        let mut upper = self.chunks.split_off(at.chunk);
-
-        // The lower part of a divided chunk stays here.
-        if at.index > 0 {
-            let rest = upper[0].split_off(at.index);
-            self.chunks.push(std::mem::replace(&mut upper[0], rest));
-        }
-
-        let len = upper.iter().map(Vec::len).sum();
-        self.len -= len;
-        Self { chunks: upper, len }
     }
 }
 

@@ -50,10 +50,6 @@ impl<T> SortedSet<T> {
         Some(self.0.pop_first()?.0)
     }
 
-    pub fn pop_last(&mut self) -> Option<T> {
-        Some(self.0.pop_last()?.0)
-    }
-
     pub fn retain(&mut self, mut keep: impl FnMut(&T) -> bool) {
         self.0.retain(|member, ()| keep(member));
     }

@@ -28,17 +28,7 @@ fn a_map_of_many_chunks_behaves_like_a_b_tree() {
                 map.retain(|key, _| !(200..400).contains(key) && key % 7 > 0);
                 model.retain(|key, _| !(200..400).contains(key) && key % 7 > 0);
             }
-            1 => {
-                let upper = map.split_off(&key);
-                let mut upper_model = model.split_off(&key);
-                assert!(upper.iter().eq(&upper_model) && map.iter().eq(&model));
-                assert_eq!(upper.len(), upper_model.len());
-
-                map.extend(upper);
-                model.append(&mut upper_model);
-            }
-            2..10 => assert_eq!(map.pop_first(), model.pop_first()),
-            10..18 => assert_eq!(map.pop_last(), model.pop_last()),
+            1..18 => assert_eq!(map.pop_first(), model.pop_first()),
             18..50 => assert_eq!(map.remove(&key), model.remove(&key)),
             50..90 => assert_eq!(map.entry(key).or_insert(turn), model.entry(key).or_insert(turn)),
             90..110 => {

@@ -13,7 +13,7 @@ use crate::job::conditions::holding;
 /// The finished Jobs beyond the history limits, oldest first. Source of the defaults:
 /// `pkg/apis/batch/v1/defaults.go`.
 #[must_use]
-pub fn surplus(cron: &CronJob, jobs: &[Arc<Job>]) -> Vec<Arc<Job>> {
+pub(crate) fn surplus(cron: &CronJob, jobs: &[Arc<Job>]) -> Vec<Arc<Job>> {
     let spec = &cron.spec;
     let succeeded = spec.successful_jobs_history_limit.unwrap_or(3);
     let failed = spec.failed_jobs_history_limit.unwrap_or(1);

@@ -24,13 +24,13 @@ use crate::keys::key_of;
 use sync::Sync;
 use times::ZonedSchedule;
 
-pub use rollout_status::rollout_status;
+pub(crate) use rollout_status::rollout_status;
 
 /// The next sync is this much later than the scheduled time. Source: `nextScheduleDelta`.
 const NEXT_SCHEDULE_DELTA: SimDuration = SimDuration::from_millis(100);
 
 #[derive(Clone, Debug, Default)]
-pub struct CronJobController {
+pub(crate) struct CronJobController {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 

@@ -10,7 +10,7 @@ use crate::rollout_status::RolloutStatus;
 
 /// `None` when the schedule cannot be parsed; Events report that.
 #[must_use]
-pub fn rollout_status(cron: &CronJob, now: SimTime) -> Option<RolloutStatus> {
+pub(crate) fn rollout_status(cron: &CronJob, now: SimTime) -> Option<RolloutStatus> {
     if cron.spec.suspend == Some(true) {
         return Some(RolloutStatus::Paused);
     }

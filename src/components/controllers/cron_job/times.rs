@@ -34,7 +34,7 @@ pub struct ZonedSchedule<'a> {
 
 /// The first scheduled time after `after`.
 #[must_use]
-pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
+pub(crate) fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
     if let Some(interval) = schedule.schedule.interval() {
         return Some(SimTime::from_secs(after.as_secs()) + interval);
     }

@@ -11,10 +11,10 @@ const INITIAL: SimDuration = SimDuration::from_secs(1);
 const MAX: SimDuration = SimDuration::from_secs(15 * 60);
 
 /// UID and observed generation of the DaemonSet, and the node.
-pub type BackoffKey = (String, i64, String);
+pub(crate) type BackoffKey = (String, i64, String);
 
 #[derive(Clone, Debug, Default)]
-pub struct FailedPodsBackoff(SortedMap<BackoffKey, Backoff>);
+pub(crate) struct FailedPodsBackoff(SortedMap<BackoffKey, Backoff>);
 
 #[derive(Clone, Copy, Debug)]
 struct Backoff {
@@ -25,7 +25,7 @@ struct Backoff {
 impl FailedPodsBackoff {
     /// How long a failed Pod must stay. `None` when it may be deleted now; then the next one has a
     /// longer back-off.
-    pub fn wait(&mut self, key: BackoffKey, now: SimTime) -> Option<SimDuration> {
+    pub(crate) fn wait(&mut self, key: BackoffKey, now: SimTime) -> Option<SimDuration> {
         // An entry expires after twice the longest back-off.
         let known = self.0.get(&key).filter(|backoff| now.since(backoff.since) <= MAX * 2);
         let delay = match known {

@@ -39,7 +39,7 @@ use crate::keys::key_of;
 use backoff::FailedPodsBackoff;
 use state::DaemonSetState;
 
-pub use rollout_status::rollout_status;
+pub(crate) use rollout_status::rollout_status;
 
 // The tags of calls.
 const REVISION: u64 = 1;
@@ -48,7 +48,7 @@ const DELETE: u64 = 3;
 const PRUNE: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
-pub struct DaemonSetController {
+pub(crate) struct DaemonSetController {
     orphans: OrphanedDependents,
     expectations: Expectations,
     syncs: SortedMap<ObjectKey, Sync>,

@@ -72,7 +72,7 @@ fn tolerates(tolerations: &[Toleration], node: &Node, effect: &str) -> bool {
 /// Whether a change of a node can change where Pods should run. When a node is deleted, the
 /// deletions of its Pods trigger the sync. Source: `shouldIgnoreNodeUpdate`.
 #[must_use]
-pub fn is_relevant(delta: &Delta) -> bool {
+pub(crate) fn is_relevant(delta: &Delta) -> bool {
     let Some(new) = delta.new.as_ref().and_then(Node::of) else { return false };
     let Some(old) = delta.old.as_ref().and_then(Node::of) else { return true };
     old.metadata.labels != new.metadata.labels || taints(old) != taints(new)
@@ -85,7 +85,7 @@ fn taints(node: &Node) -> Option<&[Taint]> {
 /// Whether `set` must be synced after a change of `node`. A new NoSchedule taint is not enough: the
 /// status counts a Pod that may stay until the next sync. Source: `syncNodeUpdate`.
 #[must_use]
-pub fn affects(set: &DaemonSet, node: &Node, caches: &Caches) -> bool {
+pub(crate) fn affects(set: &DaemonSet, node: &Node, caches: &Caches) -> bool {
     let has_pod = caches
         .pods_on(node.metadata.name())
         .any(|pod| pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid()));

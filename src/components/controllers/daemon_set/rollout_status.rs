@@ -12,7 +12,7 @@ use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 use crate::status_counts::to_i32;
 
 #[must_use]
-pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
+pub(crate) fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
     let Some(spec) = &set.spec else { return RolloutStatus::Progressing };
     let status = set.status.clone().unwrap_or_default();
 

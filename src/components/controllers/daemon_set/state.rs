@@ -39,7 +39,7 @@ pub struct DaemonSetState {
 
 /// One node with the Pods of the set.
 #[derive(Clone, Debug)]
-pub struct NodePods {
+pub(crate) struct NodePods {
     pub fit: NodeFit,
     /// Oldest first.
     pub pods: Vec<Arc<Pod>>,
@@ -234,34 +234,28 @@ impl DaemonSetState {
     /// that was created anew does not replace the first Pods of its predecessor. Source:
     /// `IsPodUpdated`.
     #[must_use]
-    pub fn is_updated(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_updated(&self, pod: &Pod) -> bool {
         pod.metadata.label(REVISION_LABEL) == Some(&self.hash)
             || self.set.metadata.annotation(pods::GENERATION).is_some_and(|generation| {
                 pod.metadata.label(pods::GENERATION_LABEL) == Some(generation)
             })
     }
 
-    #[must_use]
-    pub fn uses(&self, hash: &str) -> bool {
-        let mut pods = self.nodes.values().flat_map(|node| &node.pods);
-        pods.any(|pod| pod.metadata.label(REVISION_LABEL) == Some(hash))
-    }
-
     /// The time until a Pod has been ready for `minReadySeconds`; `None` when it is not ready.
     #[must_use]
-    pub fn until_available(&self, pod: &Pod) -> Option<SimDuration> {
+    pub(crate) fn until_available(&self, pod: &Pod) -> Option<SimDuration> {
         let min_ready = self.set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
         until_available(pod, min_ready, self.now)
     }
 
     #[must_use]
-    pub fn is_available(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_available(&self, pod: &Pod) -> bool {
         self.until_available(pod) == Some(SimDuration::ZERO)
     }
 
     /// The time until the next ready Pod becomes available.
     #[must_use]
-    pub fn next_check(&self) -> Option<SimDuration> {
+    pub(crate) fn next_check(&self) -> Option<SimDuration> {
         let waits = self
             .pods_in(Group::BecomingAvailable)
             .flatten()
@@ -271,17 +265,8 @@ impl DaemonSetState {
 
     /// The number of nodes that should run a Pod.
     #[must_use]
-    pub fn desired(&self) -> usize {
+    pub(crate) fn desired(&self) -> usize {
         self.groups.count(Group::Desired)
-    }
-
-    #[must_use]
-    pub fn steps(&self) -> Steps {
-        let mut steps = self.placement();
-        if steps.failed.is_empty() && steps.succeeded.is_empty() {
-            self.continue_rollout(&mut steps);
-        }
-        steps
     }
 
     /// The steps that give every node the Pods that it should have.

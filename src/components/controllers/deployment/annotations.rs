@@ -8,13 +8,13 @@ use podlab_model::{Meta, well_known};
 use super::bounds;
 
 /// The revision number of a rollout.
-pub const REVISION: &str = well_known::REVISION_ANNOTATION;
+pub(crate) const REVISION: &str = well_known::REVISION_ANNOTATION;
 /// Earlier revision numbers of the same template.
-pub const REVISION_HISTORY: &str = well_known::REVISION_HISTORY_ANNOTATION;
+pub(crate) const REVISION_HISTORY: &str = well_known::REVISION_HISTORY_ANNOTATION;
 /// `spec.replicas` of the Deployment when the ReplicaSet was last scaled.
-pub const DESIRED_REPLICAS: &str = well_known::DESIRED_REPLICAS_ANNOTATION;
+pub(crate) const DESIRED_REPLICAS: &str = well_known::DESIRED_REPLICAS_ANNOTATION;
 /// `spec.replicas` and the surge at that time.
-pub const MAX_REPLICAS: &str = well_known::MAX_REPLICAS_ANNOTATION;
+pub(crate) const MAX_REPLICAS: &str = well_known::MAX_REPLICAS_ANNOTATION;
 /// Annotations of a Deployment that are not copied to its ReplicaSets.
 const NOT_COPIED: &[&str] = &[
     well_known::LAST_APPLIED_ANNOTATION,
@@ -48,7 +48,7 @@ pub fn number(rs: &ReplicaSet, key: &str) -> Option<i32> {
 }
 
 /// The highest revision of `old`, plus one.
-pub fn next_revision<'a>(old: impl Iterator<Item = &'a ReplicaSet>) -> i64 {
+pub(crate) fn next_revision<'a>(old: impl Iterator<Item = &'a ReplicaSet>) -> i64 {
     old.map(revision).fold(0, i64::max).wrapping_add(1)
 }
 
@@ -64,7 +64,7 @@ fn copied(deployment: &Deployment) -> impl Iterator<Item = (&String, &String)> {
 
 /// Whether this ReplicaSet needs no [`annotate_new`]. One whose revision is no number is left alone.
 #[must_use]
-pub fn is_annotated(deployment: &Deployment, rs: &ReplicaSet, new_revision: i64) -> bool {
+pub(crate) fn is_annotated(deployment: &Deployment, rs: &ReplicaSet, new_revision: i64) -> bool {
     valid_revision(rs).is_none_or(|revision| {
         revision >= new_revision
             && copied(deployment).all(|(key, value)| rs.metadata.annotation(key) == Some(value))
@@ -73,7 +73,7 @@ pub fn is_annotated(deployment: &Deployment, rs: &ReplicaSet, new_revision: i64)
 
 /// Sets the annotations of the new ReplicaSet; `exists` is false while it is being created. Returns
 /// whether anything changed.
-pub fn annotate_new(
+pub(crate) fn annotate_new(
     deployment: &Deployment,
     rs: &mut ReplicaSet,
     new_revision: i64,
@@ -104,7 +104,7 @@ pub fn annotate_new(
 }
 
 /// Sets the annotations with the desired and the maximal size. Returns whether they changed.
-pub fn set_sizes(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
+pub(crate) fn set_sizes(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
     let desired_changed = set(rs, DESIRED_REPLICAS, &bounds::replicas(deployment).to_string());
     let max_changed = set(rs, MAX_REPLICAS, &bounds::max_total(deployment).to_string());
     desired_changed || max_changed

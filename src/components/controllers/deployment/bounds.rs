@@ -22,7 +22,7 @@ pub fn is_rolling(deployment: &Deployment) -> bool {
 }
 
 #[must_use]
-pub fn max_surge(deployment: &Deployment) -> i32 {
+pub(crate) fn max_surge(deployment: &Deployment) -> i32 {
     if is_rolling(deployment) { resolve(deployment).surge } else { 0 }
 }
 
@@ -72,7 +72,7 @@ fn resolve(deployment: &Deployment) -> Limits {
 
 /// A number, or a percentage of `total`.
 #[must_use]
-pub fn scaled(value: Option<&IntOrString>, total: i32, round_up: bool) -> i32 {
+pub(crate) fn scaled(value: Option<&IntOrString>, total: i32, round_up: bool) -> i32 {
     match value {
         None => 0,
         Some(IntOrString::Int(number)) => *number,

@@ -6,25 +6,25 @@ use podlab_engine::SimTime;
 use podlab_model::apps::{Deployment, DeploymentCondition, DeploymentStatus};
 use podlab_model::time;
 
-pub const PROGRESSING: &str = "Progressing";
-pub const AVAILABLE: &str = "Available";
-pub const REPLICA_FAILURE: &str = "ReplicaFailure";
+pub(crate) const PROGRESSING: &str = "Progressing";
+pub(crate) const AVAILABLE: &str = "Available";
+pub(crate) const REPLICA_FAILURE: &str = "ReplicaFailure";
 
 /// Reasons of the condition [`PROGRESSING`].
 pub mod reason {
-    pub const CREATED: &str = "NewReplicaSetCreated";
-    pub const FOUND: &str = "FoundNewReplicaSet";
-    pub const UPDATED: &str = "ReplicaSetUpdated";
-    pub const COMPLETE: &str = "NewReplicaSetAvailable";
+    pub(crate) const CREATED: &str = "NewReplicaSetCreated";
+    pub(crate) const FOUND: &str = "FoundNewReplicaSet";
+    pub(crate) const UPDATED: &str = "ReplicaSetUpdated";
+    pub(crate) const COMPLETE: &str = "NewReplicaSetAvailable";
     pub const TIMED_OUT: &str = "ProgressDeadlineExceeded";
-    pub const CREATE_ERROR: &str = "ReplicaSetCreateError";
-    pub const PAUSED: &str = "DeploymentPaused";
-    pub const RESUMED: &str = "DeploymentResumed";
+    pub(crate) const CREATE_ERROR: &str = "ReplicaSetCreateError";
+    pub(crate) const PAUSED: &str = "DeploymentPaused";
+    pub(crate) const RESUMED: &str = "DeploymentResumed";
 }
 
 /// A new condition with both times set to `now`.
 #[must_use]
-pub fn condition(
+pub(crate) fn condition(
     kind: &str,
     status: &str,
     reason: &str,
@@ -75,7 +75,7 @@ pub fn set(status: &mut DeploymentStatus, mut new: DeploymentCondition) {
     status.conditions.get_or_insert_default().push(new);
 }
 
-pub fn remove(status: &mut DeploymentStatus, kind: &str) {
+pub(crate) fn remove(status: &mut DeploymentStatus, kind: &str) {
     if let Some(conditions) = &mut status.conditions {
         conditions.retain(|condition| condition.type_ != kind);
     }

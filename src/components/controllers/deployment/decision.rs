@@ -17,7 +17,7 @@ use super::{bounds, revision, rolling, scaling};
 
 /// Decides what to do. `old_pods`: a Pod of an old ReplicaSet is still running.
 #[must_use]
-pub fn decide(view: &View, old_pods: bool) -> Decision {
+pub(crate) fn decide(view: &View, old_pods: bool) -> Decision {
     let mut view = view.clone();
     if view.deployment.metadata.is_terminating() {
         return Decision { steps: revision::sync(&mut view), finish: Finish::Counts };

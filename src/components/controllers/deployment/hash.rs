@@ -9,11 +9,11 @@ use podlab_model::quantity::{Format, Quantity};
 use podlab_model::well_known;
 
 /// The label with the hash. Source: `apps/v1/types.go`.
-pub const LABEL: &str = well_known::POD_TEMPLATE_HASH_LABEL;
+pub(crate) const LABEL: &str = well_known::POD_TEMPLATE_HASH_LABEL;
 
 /// `collisions` changes the hash after a collision of two templates.
 #[must_use]
-pub fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
+pub(crate) fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
     // Serialising plain data has no way to fail: every map key is a string.
     let template = serde_json::to_value(template).expect("a template is valid JSON");
     let mut bytes = go_dump::dump("v1.PodTemplateSpec", &template).into_bytes();
@@ -30,7 +30,7 @@ pub fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
 
 /// Whether two templates are equal, apart from the hash label.
 #[must_use]
-pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
+pub(crate) fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
     let same_spec = match (&one.spec, &two.spec) {
         (Some(one), Some(two)) => one == two || same_but_for_units(one, two),
         (one, two) => one == two,

@@ -49,10 +49,10 @@ use parsed_spec::ParsedSpec;
 use replica_sets::View;
 use sync::Sync;
 
-pub use rollout_status::rollout_status;
+pub(crate) use rollout_status::rollout_status;
 
 #[derive(Clone, Debug, Default)]
-pub struct DeploymentController {
+pub(crate) struct DeploymentController {
     /// The ReplicaSets that a Deployment may adopt.
     orphans: Orphans,
     /// Kept between syncs, so that an unchanged spec is not parsed again.

@@ -18,7 +18,7 @@ pub enum Phase {
 
 /// `old_pods`: a Pod of an old ReplicaSet is still running.
 #[must_use]
-pub fn phase(view: &View, old_pods: bool) -> Phase {
+pub(crate) fn phase(view: &View, old_pods: bool) -> Phase {
     let down: Vec<_> =
         view.old.iter().filter(|rs| replicas(rs) > 0).map(|rs| Step::scale(rs, 0)).collect();
     if !down.is_empty() {
@@ -32,7 +32,7 @@ pub fn phase(view: &View, old_pods: bool) -> Phase {
 
 /// Scales the new ReplicaSet to its full size.
 #[must_use]
-pub fn scale_up(view: &View) -> Vec<Step> {
+pub(crate) fn scale_up(view: &View) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
     view.new.iter().filter(|rs| replicas(rs) != wanted).map(|rs| Step::scale(rs, wanted)).collect()
 }

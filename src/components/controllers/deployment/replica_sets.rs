@@ -58,7 +58,7 @@ impl View {
     }
 
     /// The ReplicaSets with `spec.replicas` above 0, the new one last.
-    pub fn active(&self) -> impl Iterator<Item = &Arc<ReplicaSet>> {
+    pub(crate) fn active(&self) -> impl Iterator<Item = &Arc<ReplicaSet>> {
         self.all().filter(|rs| replicas(rs) > 0)
     }
 
@@ -69,12 +69,12 @@ impl View {
 
     /// `spec.replicas` of the new ReplicaSet; 0 before it exists.
     #[must_use]
-    pub fn new_replicas(&self) -> i32 {
+    pub(crate) fn new_replicas(&self) -> i32 {
         self.new.as_deref().map_or(0, replicas)
     }
 
     /// Stores the newer state of a ReplicaSet.
-    pub fn replace(&mut self, rs: &Arc<ReplicaSet>) {
+    pub(crate) fn replace(&mut self, rs: &Arc<ReplicaSet>) {
         let mut all = self.old.iter_mut().chain(&mut self.new);
         if let Some(known) = all.find(|known| known.metadata.uid() == rs.metadata.uid()) {
             *known = Arc::clone(rs);
@@ -91,7 +91,7 @@ pub(super) fn has_template(rs: &ReplicaSet, template: &PodTemplateSpec) -> bool 
 
 /// Oldest first, then by name.
 #[must_use]
-pub fn by_creation(one: &ReplicaSet, two: &ReplicaSet) -> std::cmp::Ordering {
+pub(crate) fn by_creation(one: &ReplicaSet, two: &ReplicaSet) -> std::cmp::Ordering {
     let by_time = one.metadata.created_at().cmp(&two.metadata.created_at());
     by_time.then_with(|| one.metadata.name().cmp(two.metadata.name()))
 }
@@ -104,17 +104,17 @@ pub fn replicas(rs: &ReplicaSet) -> i32 {
 
 /// `status.replicas`.
 #[must_use]
-pub fn actual(rs: &ReplicaSet) -> i32 {
+pub(crate) fn actual(rs: &ReplicaSet) -> i32 {
     rs.status.as_ref().map_or(0, |status| status.replicas)
 }
 
 #[must_use]
-pub fn available(rs: &ReplicaSet) -> i32 {
+pub(crate) fn available(rs: &ReplicaSet) -> i32 {
     count(rs, |status| status.available_replicas)
 }
 
 #[must_use]
-pub fn ready(rs: &ReplicaSet) -> i32 {
+pub(crate) fn ready(rs: &ReplicaSet) -> i32 {
     count(rs, |status| status.ready_replicas)
 }
 

@@ -110,7 +110,7 @@ fn name(deployment: &str, hash: &str) -> String {
 
 /// The Deployment after its ReplicaSet was created; `None` when nothing changed.
 #[must_use]
-pub fn after_creation(view: &View, created: &ReplicaSet) -> Option<Deployment> {
+pub(crate) fn after_creation(view: &View, created: &ReplicaSet) -> Option<Deployment> {
     let mut deployment = (*view.deployment).clone();
     let mut dirty = set_revision(&mut deployment, &annotations::revision(created).to_string());
     if progress_deadline(&deployment).is_some() {
@@ -124,7 +124,7 @@ pub fn after_creation(view: &View, created: &ReplicaSet) -> Option<Deployment> {
 
 /// The Deployment after its ReplicaSet could not be created.
 #[must_use]
-pub fn after_failure(view: &View, message: &str) -> Option<Deployment> {
+pub(crate) fn after_failure(view: &View, message: &str) -> Option<Deployment> {
     progress_deadline(&view.deployment)?;
     let mut deployment = (*view.deployment).clone();
     let failed = condition(PROGRESSING, "False", reason::CREATE_ERROR, message, view.now);
@@ -134,7 +134,7 @@ pub fn after_failure(view: &View, message: &str) -> Option<Deployment> {
 
 /// The Deployment after a hash collision: the next hash is different.
 #[must_use]
-pub fn after_collision(deployment: &Deployment) -> Deployment {
+pub(crate) fn after_collision(deployment: &Deployment) -> Deployment {
     let mut deployment = deployment.clone();
     let status = deployment.status.get_or_insert_default();
     status.collision_count = Some(status.collision_count.unwrap_or(0).wrapping_add(1));

@@ -29,7 +29,7 @@ pub fn plan(view: &View) -> Vec<Step> {
 
 /// The next size of the new ReplicaSet: as large as `maxSurge` allows, and at most `spec.replicas`.
 #[must_use]
-pub fn new_size(view: &View) -> i32 {
+pub(crate) fn new_size(view: &View) -> i32 {
     let wanted = bounds::replicas(&view.deployment);
     let size = view.new_replicas();
     if !bounds::is_rolling(&view.deployment) {
@@ -89,7 +89,7 @@ fn shrink(steps: &mut Vec<Step>, rs: &ReplicaSet, size: &mut i32, count: i32) {
 
 /// Empty old ReplicaSets beyond `revisionHistoryLimit`, lowest revision first.
 #[must_use]
-pub fn surplus_history(view: &View) -> Vec<Step> {
+pub(crate) fn surplus_history(view: &View) -> Vec<Step> {
     let limit = view.deployment.spec.as_ref().and_then(|spec| spec.revision_history_limit);
     let Some(limit) = limit.filter(|limit| *limit != i32::MAX) else { return Vec::new() };
 

@@ -14,7 +14,7 @@ use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 
 /// The status of a rollout, from the caches of the controller.
 #[must_use]
-pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutStatus {
+pub(crate) fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutStatus {
     let status = deployment.status.clone().unwrap_or_default();
 
     // The counts of an older generation say nothing about this rollout.

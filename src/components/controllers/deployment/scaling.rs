@@ -15,7 +15,7 @@ use super::step::Step;
 
 /// Whether `spec.replicas` has changed since the ReplicaSets were scaled.
 #[must_use]
-pub fn is_scaling_event(view: &View) -> bool {
+pub(crate) fn is_scaling_event(view: &View) -> bool {
     let wanted = bounds::replicas(&view.deployment);
     view.active().filter_map(|rs| number(rs, DESIRED_REPLICAS)).any(|desired| desired != wanted)
 }

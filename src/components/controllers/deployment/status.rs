@@ -13,7 +13,7 @@ use crate::status_counts::omit_zero;
 
 /// `None` when the rollout may take for ever.
 #[must_use]
-pub fn progress_deadline(deployment: &Deployment) -> Option<SimDuration> {
+pub(crate) fn progress_deadline(deployment: &Deployment) -> Option<SimDuration> {
     let seconds = deployment.spec.as_ref()?.progress_deadline_seconds?;
     // The largest number means "no deadline".
     (seconds != i32::MAX).then(|| SimDuration::from_secs(u64::from(seconds.unsigned_abs())))
@@ -21,7 +21,7 @@ pub fn progress_deadline(deployment: &Deployment) -> Option<SimDuration> {
 
 /// The status with new counts and the condition [`AVAILABLE`].
 #[must_use]
-pub fn counted(view: &View) -> DeploymentStatus {
+pub(crate) fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
@@ -59,7 +59,7 @@ pub fn counted(view: &View) -> DeploymentStatus {
 
 /// The status of a rollout in progress: [`counted`], and the conditions about its progress.
 #[must_use]
-pub fn of_rollout(view: &View) -> DeploymentStatus {
+pub(crate) fn of_rollout(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let mut status = counted(view);
 
@@ -119,7 +119,7 @@ fn set_progress_condition(
 
 /// Whether all desired Pods exist, are new, and are available.
 #[must_use]
-pub fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
+pub(crate) fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
     let wanted = bounds::replicas(deployment);
     status.updated_replicas.unwrap_or(0) == wanted
         && status.replicas.unwrap_or(0) == wanted
@@ -159,7 +159,7 @@ fn updated_at(condition: &DeploymentCondition) -> SimTime {
 
 /// When to check again whether the rollout has timed out.
 #[must_use]
-pub fn next_check(view: &View, status: &DeploymentStatus) -> Option<SimDuration> {
+pub(crate) fn next_check(view: &View, status: &DeploymentStatus) -> Option<SimDuration> {
     let deadline = progress_deadline(&view.deployment)?;
     let current = conditions::of(&view.deployment, PROGRESSING)?;
     if is_complete(&view.deployment, status) || current.reason.as_deref() == Some(reason::TIMED_OUT)
@@ -191,7 +191,7 @@ fn failure_of(rs: &ReplicaSet) -> Option<DeploymentCondition> {
 
 /// Whether two statuses are equal; a missing count is 0.
 #[must_use]
-pub fn same(one: Option<&DeploymentStatus>, two: &DeploymentStatus) -> bool {
+pub(crate) fn same(one: Option<&DeploymentStatus>, two: &DeploymentStatus) -> bool {
     let nothing = DeploymentStatus::default();
     let one = one.unwrap_or(&nothing);
     counts(one) == counts(two)

@@ -35,7 +35,7 @@ pub struct Decision {
 
 impl Step {
     #[must_use]
-    pub fn scale(rs: &ReplicaSet, to: i32) -> Self {
+    pub(crate) fn scale(rs: &ReplicaSet, to: i32) -> Self {
         Self::Scale { uid: rs.metadata.uid.clone().unwrap_or_default(), to }
     }
 

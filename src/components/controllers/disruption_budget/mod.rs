@@ -36,7 +36,7 @@ const SCALE: u64 = 1;
 const DELETION_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
 #[derive(Clone, Debug, Default)]
-pub struct DisruptionController {
+pub(crate) struct DisruptionController {
     syncs: SortedMap<ObjectKey, Sync>,
     selected: SelectedPods<PodCounts>,
 }

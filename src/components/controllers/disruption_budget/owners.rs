@@ -16,7 +16,7 @@ use crate::rest_mapper::kind_of;
 
 /// The controllers of a list of Pods, each once.
 #[derive(Clone, Debug, Default)]
-pub struct Owners {
+pub(crate) struct Owners {
     /// `spec.replicas` by UID.
     sizes: SortedMap<String, i32>,
     /// The controllers whose scale must be read from the API server, and the answers.
@@ -35,7 +35,7 @@ struct Controller {
 impl Owners {
     /// Finds the controllers of these Pods. Pods without one are ignored.
     #[must_use]
-    pub fn of(pods: &[Arc<Pod>], caches: &Caches) -> Self {
+    pub(crate) fn of(pods: &[Arc<Pod>], caches: &Caches) -> Self {
         let mut owners = Self::default();
         for pod in pods {
             let Some(owner) = pod.metadata.controller() else { continue };
@@ -76,14 +76,14 @@ impl Owners {
     }
 
     /// The controllers whose scale must be read.
-    pub fn missing_scales(&self) -> impl Iterator<Item = (Kind, &str)> {
+    pub(crate) fn missing_scales(&self) -> impl Iterator<Item = (Kind, &str)> {
         let keys = self.requested.keys().filter(|_| self.error.is_none());
         keys.map(|controller| (controller.kind, controller.name.as_str()))
     }
 
     /// Handles the answer for one scale. If the object does not exist, or another one has taken its
     /// name, its Pods have no controller.
-    pub fn on_scale(&mut self, kind: Kind, name: &str, outcome: &Outcome) {
+    pub(crate) fn on_scale(&mut self, kind: Kind, name: &str, outcome: &Outcome) {
         let all = self.requested.iter_mut();
         for (controller, answer) in all.filter(|(one, _)| one.kind == kind && one.name == name) {
             match outcome {
@@ -102,7 +102,7 @@ impl Owners {
 
     /// Why the expected number of Pods is unknown.
     #[must_use]
-    pub fn failure(&self) -> Option<String> {
+    pub(crate) fn failure(&self) -> Option<String> {
         if let Some(error) = &self.error {
             return Some(error.clone());
         }
@@ -111,7 +111,7 @@ impl Owners {
 
     /// The sum of the sizes of all workloads.
     #[must_use]
-    pub fn scale(&self) -> i32 {
+    pub(crate) fn scale(&self) -> i32 {
         let requested = self.requested.values().flatten().copied();
         self.sizes.values().copied().chain(requested).fold(0, i32::wrapping_add)
     }

@@ -39,7 +39,7 @@ const LEADER: &str = "control-plane.alpha.kubernetes.io/leader";
 const CACHE_LAG_MAX: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
-pub struct EndpointsController {
+pub(crate) struct EndpointsController {
     selected: SelectedPods<ServiceState>,
     /// The resource versions that were replaced last. While the cache shows one of them, it is out
     /// of date.

@@ -11,7 +11,7 @@ use podlab_model::{Meta, Pod, go_dump};
 use crate::endpointslice::endpoint;
 
 /// The most addresses in one object. Source: `maxCapacity`.
-pub const CAPACITY: usize = 1000;
+pub(crate) const CAPACITY: usize = 1000;
 
 /// Two Pods can have the same IP address, as on the host network.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +44,7 @@ struct Entry {
 }
 
 impl Addresses {
-    pub fn add_pod(&mut self, service: &Service, pod: &Pod) {
+    pub(crate) fn add_pod(&mut self, service: &Service, pod: &Pod) {
         let publishes = endpoint::publishes_not_ready(service);
         // Unlike a slice, this API cannot mark an address as terminating, so it is left out.
         if !endpoint::is_eligible(pod) || (!publishes && pod.metadata.is_terminating()) {
@@ -70,14 +70,14 @@ impl Addresses {
         }
     }
 
-    pub fn remove_pod(&mut self, pod: &Pod) {
+    pub(crate) fn remove_pod(&mut self, pod: &Pod) {
         let key = AddressKey { ip: pod.ip().to_owned(), pod_uid: pod.metadata.uid().to_owned() };
         self.entries.remove(&key);
     }
 
     /// The canonical subsets, cut to [`CAPACITY`], and whether addresses were left out.
     #[must_use]
-    pub fn truncated(&self) -> (Vec<EndpointSubset>, bool) {
+    pub(crate) fn truncated(&self) -> (Vec<EndpointSubset>, bool) {
         truncated(self.subsets(CAPACITY + 1))
     }
 
@@ -179,7 +179,7 @@ fn address(pod: &Pod, service: &Service) -> EndpointAddress {
 /// The canonical form of a list of subsets: addresses with the same ports are in one subset, and
 /// everything is sorted.
 #[must_use]
-pub fn repack(subsets: &[EndpointSubset]) -> Vec<EndpointSubset> {
+pub(crate) fn repack(subsets: &[EndpointSubset]) -> Vec<EndpointSubset> {
     let mut all = Addresses::default();
     for subset in subsets {
         let ports = all.hashes(subset.ports.as_deref().unwrap_or_default());
@@ -217,7 +217,7 @@ fn len(addresses: &Option<Vec<EndpointAddress>>) -> usize {
 /// Cuts the list to the allowed size: ready addresses first, in proportion to the size of the
 /// subsets. Also returns whether addresses were left out.
 #[must_use]
-pub fn truncated(mut subsets: Vec<EndpointSubset>) -> (Vec<EndpointSubset>, bool) {
+pub(crate) fn truncated(mut subsets: Vec<EndpointSubset>) -> (Vec<EndpointSubset>, bool) {
     let ready: usize = subsets.iter().map(|subset| len(&subset.addresses)).sum();
     let unready = count(&subsets) - ready;
     if ready + unready <= CAPACITY {

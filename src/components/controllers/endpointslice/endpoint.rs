@@ -17,12 +17,12 @@ pub(super) const ZONE: &str = well_known::ZONE_LABEL;
 /// Whether the Pod can be an endpoint: it has an address and has not terminated. A Pod that is
 /// being deleted can be one.
 #[must_use]
-pub fn is_eligible(pod: &Pod) -> bool {
+pub(crate) fn is_eligible(pod: &Pod) -> bool {
     !pod.is_terminal() && !pod.ip().is_empty()
 }
 
 #[must_use]
-pub fn endpoint(pod: &Pod, node: Option<&Node>, service: &Service) -> Endpoint {
+pub(crate) fn endpoint(pod: &Pod, node: Option<&Node>, service: &Service) -> Endpoint {
     let serving = pod.is_ready();
     let terminating = pod.metadata.is_terminating();
     let name = Some(pod.node_name()).filter(|name| !name.is_empty()).map(str::to_owned);
@@ -73,7 +73,7 @@ fn hints(service: &Service, node: Option<&str>, zone: Option<&str>) -> Option<En
 
 /// Whether all Pods count as ready.
 #[must_use]
-pub fn publishes_not_ready(service: &Service) -> bool {
+pub(crate) fn publishes_not_ready(service: &Service) -> bool {
     service.spec.as_ref().is_some_and(|spec| spec.publish_not_ready_addresses == Some(true))
 }
 
@@ -86,7 +86,7 @@ fn hostname(pod: &Pod, service: &Service) -> Option<String> {
 /// The ports of the Service for this Pod. A named target port can have another number in every Pod;
 /// ports that the Pod does not have are left out.
 #[must_use]
-pub fn ports(service: &Service, pod: &Pod) -> Vec<EndpointPort> {
+pub(crate) fn ports(service: &Service, pod: &Pod) -> Vec<EndpointPort> {
     let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
     let mut found = Vec::new();
     for port in ports {
@@ -131,7 +131,7 @@ fn protocol(name: Option<&str>) -> &str {
 /// Whether a change of the Pod can change its endpoint. Source: `endpointslice/util`,
 /// `podEndpointsChanged`.
 #[must_use]
-pub fn differs(old: &Pod, new: &Pod) -> bool {
+pub(crate) fn differs(old: &Pod, new: &Pod) -> bool {
     old.metadata.is_terminating() != new.metadata.is_terminating()
         || old.ip() != new.ip()
         || old.status.pod_ips().ne(new.status.pod_ips())

@@ -40,7 +40,7 @@ const BACKOFF: (SimDuration, SimDuration) =
     (SimDuration::from_secs(1), SimDuration::from_secs(1000));
 
 #[derive(Clone, Debug, Default)]
-pub struct EndpointSliceController {
+pub(crate) struct EndpointSliceController {
     tracker: Tracker,
     selected: SelectedPods<ServiceState>,
     /// Counts the changes of nodes that can change endpoints.

@@ -15,13 +15,13 @@ use podlab_model::{Kind, Meta, go_dump, names, well_known};
 use super::wanted::{PortGroup, Wanted};
 
 /// `--max-endpoints-per-slice`.
-pub const MAX_ENDPOINTS: usize = 100;
+pub(crate) const MAX_ENDPOINTS: usize = 100;
 /// The label with the name of the Service. Source: `discovery/v1/well_known_labels.go`.
-pub const SERVICE_NAME: &str = well_known::SERVICE_NAME_LABEL;
+pub(crate) const SERVICE_NAME: &str = well_known::SERVICE_NAME_LABEL;
 /// The label with the name of the managing controller.
-pub const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
+pub(crate) const MANAGED_BY: &str = "endpointslice.kubernetes.io/managed-by";
 /// The value of that label for this controller.
-pub const MANAGER: &str = "endpointslice-controller.k8s.io";
+pub(crate) const MANAGER: &str = "endpointslice-controller.k8s.io";
 
 /// Name, protocol, number and application protocol of each port, sorted.
 pub type PortKey = Vec<(String, String, i32, String)>;
@@ -34,7 +34,7 @@ pub struct Changes {
 }
 
 #[must_use]
-pub fn port_key(ports: &[EndpointPort]) -> PortKey {
+pub(crate) fn port_key(ports: &[EndpointPort]) -> PortKey {
     let mut keys = PortKey::new();
     for port in ports {
         keys.push((

@@ -21,15 +21,15 @@ enum Written {
 
 /// The last write of each slice, by Service and by UID of the slice.
 #[derive(Clone, Debug, Default)]
-pub struct Tracker(SortedMap<ObjectKey, SortedMap<String, Written>>);
+pub(crate) struct Tracker(SortedMap<ObjectKey, SortedMap<String, Written>>);
 
 impl Tracker {
-    pub fn record_write(&mut self, service: &ObjectKey, slice: &EndpointSlice) {
+    pub(crate) fn record_write(&mut self, service: &ObjectKey, slice: &EndpointSlice) {
         let written = Written::At(slice.metadata.revision());
         self.0.entry(service.clone()).or_default().insert(slice.metadata.uid().to_owned(), written);
     }
 
-    pub fn record_deletion(&mut self, service: &ObjectKey, uid: &str) {
+    pub(crate) fn record_deletion(&mut self, service: &ObjectKey, uid: &str) {
         self.0.entry(service.clone()).or_default().insert(uid.to_owned(), Written::Gone);
     }
 
@@ -57,14 +57,14 @@ impl Tracker {
     }
 
     /// The watch reports a deletion. Returns whether somebody else deleted the slice.
-    pub fn observe_deletion(&mut self, service: &ObjectKey, uid: &str) -> bool {
+    pub(crate) fn observe_deletion(&mut self, service: &ObjectKey, uid: &str) -> bool {
         let known = self.0.get_mut(service).and_then(|slices| slices.remove(uid));
         known != Some(Written::Gone)
     }
 
     /// The watch reports a slice. Returns whether somebody else changed it.
     #[must_use]
-    pub fn is_foreign_change(&self, service: &ObjectKey, slice: &EndpointSlice) -> bool {
+    pub(crate) fn is_foreign_change(&self, service: &ObjectKey, slice: &EndpointSlice) -> bool {
         match self.0.get(service).and_then(|slices| slices.get(slice.metadata.uid())) {
             None => true,
             Some(Written::At(revision)) => slice.metadata.revision() > *revision,
@@ -74,7 +74,7 @@ impl Tracker {
 
     /// Whether the cached slices are older than the last writes.
     #[must_use]
-    pub fn is_stale(&self, service: &ObjectKey, cached: &[Arc<EndpointSlice>]) -> bool {
+    pub(crate) fn is_stale(&self, service: &ObjectKey, cached: &[Arc<EndpointSlice>]) -> bool {
         self.0.get(service).into_iter().flatten().any(|(uid, written)| {
             let slice = cached.iter().find(|slice| slice.metadata.uid() == uid);
             match written {
@@ -86,7 +86,7 @@ impl Tracker {
         })
     }
 
-    pub fn forget(&mut self, service: &ObjectKey) {
+    pub(crate) fn forget(&mut self, service: &ObjectKey) {
         self.0.remove(service);
     }
 }

@@ -10,7 +10,7 @@ use podlab_model::{Meta, Pod, time};
 
 use crate::selected_pods::PodChange;
 
-pub const ANNOTATION: &str = "endpoints.kubernetes.io/last-change-trigger-time";
+pub(crate) const ANNOTATION: &str = "endpoints.kubernetes.io/last-change-trigger-time";
 
 /// The earliest change since the last sync, which saw the Service as `before`.
 pub(crate) fn earliest(

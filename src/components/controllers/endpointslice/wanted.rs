@@ -26,7 +26,7 @@ pub(super) struct PortGroup {
 
 impl Wanted {
     /// Replaces an earlier endpoint of the same Pod.
-    pub fn insert(&mut self, mut ports: Vec<EndpointPort>, endpoint: Endpoint) {
+    pub(crate) fn insert(&mut self, mut ports: Vec<EndpointPort>, endpoint: Endpoint) {
         self.remove(identity(&endpoint));
         let group = self.0.entry(port_key(&ports)).or_insert_with(|| {
             sort_ports(&mut ports);
@@ -35,7 +35,7 @@ impl Wanted {
         group.pending.insert(identity(&endpoint).into(), Arc::new(endpoint));
     }
 
-    pub fn remove(&mut self, uid: &str) {
+    pub(crate) fn remove(&mut self, uid: &str) {
         self.0.retain(|_, group| {
             group.invalidate_slice_of(uid);
             group.pending.remove(uid);

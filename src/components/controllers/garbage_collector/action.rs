@@ -31,7 +31,7 @@ pub enum Action {
 /// Decides about `dependent`. `owners` are in the order of its references. `has_dependents`: it has
 /// dependents of its own; `in_cycle`: one of them waits for its dependents, too.
 #[must_use]
-pub fn choose_action(
+pub(crate) fn choose_action(
     dependent: &ObjectMeta,
     owners: &[OwnerState],
     has_dependents: bool,

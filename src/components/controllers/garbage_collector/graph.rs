@@ -17,9 +17,9 @@ use crate::rest_mapper::{is_named, preferred_kind};
 const ABSENT_LIMIT: usize = 500;
 /// The finalizer of an owner that waits for the deletion of its dependents. Source:
 /// `meta/v1/types.go`.
-pub const FOREGROUND: &str = "foregroundDeletion";
+pub(crate) const FOREGROUND: &str = "foregroundDeletion";
 /// The finalizer of an owner whose dependents are to be orphaned.
-pub const ORPHAN: &str = "orphan";
+pub(crate) const ORPHAN: &str = "orphan";
 
 /// Clones share the large tables until they change.
 #[derive(Clone, Debug, Default)]
@@ -44,7 +44,7 @@ struct Absent {
 
 impl Graph {
     /// Updates the kinds of a CustomResourceDefinition.
-    pub fn observe_definition(&mut self, delta: &Delta) {
+    pub(crate) fn observe_definition(&mut self, delta: &Delta) {
         let Some(definition) = CustomResourceDefinition::of(delta.object()) else { return };
         let name: Arc<str> = definition.metadata.name().into();
         match preferred_kind(definition).filter(|_| !delta.is_removal()) {
@@ -55,14 +55,14 @@ impl Graph {
 
     /// The key of an owner of an object in `namespace`; `None` if the kind is not served.
     #[must_use]
-    pub fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
+    pub(crate) fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
         let mut kinds = Kind::all().chain(self.declared.values().copied());
         let kind = kinds.find(|kind| is_kind_of(owner, *kind))?;
         let namespace = if kind.is_namespaced() { namespace } else { "" };
         Some(ObjectKey::new(kind, namespace, owner.name.as_str()))
     }
 
-    pub fn add(&mut self, object: &Object) {
+    pub(crate) fn add(&mut self, object: &Object) {
         let key = self.key_of(object);
         self.absent.retain(|absent| *absent.uid != *object.uid());
         for owner in object.owners() {
@@ -83,7 +83,7 @@ impl Graph {
         }
     }
 
-    pub fn remove(&mut self, object: &Object) {
+    pub(crate) fn remove(&mut self, object: &Object) {
         Arc::make_mut(&mut self.nodes).swap_remove(object.uid());
         // Its dependents are synced next, and need not ask the API server whether it is gone.
         if self.dependents.contains_key(object.uid()) {
@@ -92,7 +92,7 @@ impl Graph {
         self.forget_owners(object, &object.key());
     }
 
-    pub fn change_owners(&mut self, old: &Object, new: &Object) {
+    pub(crate) fn change_owners(&mut self, old: &Object, new: &Object) {
         self.forget_owners(old, &old.key());
         self.add(new);
     }
@@ -109,11 +109,6 @@ impl Graph {
         }
     }
 
-    /// Remembers that an owner does not exist.
-    pub fn add_absent(&mut self, uid: Arc<str>) {
-        self.remember(Absent { uid, key: None });
-    }
-
     /// Remembers that the object under `key` does not have this UID.
     pub(super) fn add_absent_at(&mut self, uid: &str, key: ObjectKey) {
         self.remember(Absent { uid: uid.into(), key: Some(key) });
@@ -124,12 +119,6 @@ impl Graph {
         if self.absent.len() > ABSENT_LIMIT {
             self.absent.pop_front();
         }
-    }
-
-    /// Whether an owner is known not to exist.
-    #[must_use]
-    pub fn is_absent(&self, uid: &str) -> bool {
-        self.absent.iter().any(|absent| *absent.uid == *uid)
     }
 
     /// Whether a reference of an object in `namespace` is known to lead nowhere.
@@ -144,18 +133,21 @@ impl Graph {
     }
 
     /// In the order of their keys.
-    pub fn dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> {
+    pub(crate) fn dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> {
         let mut keys: Vec<_> = self.unsorted_dependents(uid).collect();
         keys.stable_sort();
         keys.into_iter()
     }
 
-    pub fn unsorted_dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> + use<'_> {
+    pub(crate) fn unsorted_dependents(
+        &self,
+        uid: &str,
+    ) -> impl Iterator<Item = &ObjectKey> + use<'_> {
         self.dependents.get(uid).into_iter().flat_map(|keys| keys.iter())
     }
 
     /// The dependents that block the foreground deletion of an owner, unsorted.
-    pub fn blockers<'a>(
+    pub(crate) fn blockers<'a>(
         &'a self,
         uid: &'a str,
         caches: &'a Caches,
@@ -166,7 +158,7 @@ impl Graph {
 
     /// Whether all owners exist and are not being deleted in the foreground.
     #[must_use]
-    pub fn is_settled(&self, object: &Object, caches: &Caches) -> bool {
+    pub(crate) fn is_settled(&self, object: &Object, caches: &Caches) -> bool {
         object.owners().iter().all(|owner| self.is_solid(owner, object.namespace(), caches))
     }
 
@@ -200,18 +192,18 @@ fn blocks_deletion_of(dependent: &Object, owner_uid: &str) -> bool {
 }
 
 #[must_use]
-pub fn cached<'a>(key: &ObjectKey, caches: &'a Caches) -> Option<&'a Object> {
+pub(crate) fn cached<'a>(key: &ObjectKey, caches: &'a Caches) -> Option<&'a Object> {
     caches.store(key.kind)?.get(&key.namespace, &key.name)
 }
 
 /// Whether an object is being deleted in the foreground.
 #[must_use]
-pub fn is_deleting_dependents(meta: &ObjectMeta) -> bool {
+pub(crate) fn is_deleting_dependents(meta: &ObjectMeta) -> bool {
     meta.is_terminating() && meta.has_finalizer(FOREGROUND)
 }
 
 /// Whether an object is being deleted and its dependents are orphaned.
 #[must_use]
-pub fn is_orphaning(meta: &ObjectMeta) -> bool {
+pub(crate) fn is_orphaning(meta: &ObjectMeta) -> bool {
     meta.is_terminating() && meta.has_finalizer(ORPHAN)
 }

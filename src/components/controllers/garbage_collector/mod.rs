@@ -34,7 +34,7 @@ static OWNABLE: LazyLock<Vec<Kind>> =
     LazyLock::new(|| Kind::all().filter(|kind| *kind != Kind::Event).collect());
 
 #[derive(Clone, Debug, Default)]
-pub struct GarbageCollector {
+pub(crate) struct GarbageCollector {
     graph: Graph,
     syncs: SortedMap<ObjectKey, Sync>,
 }

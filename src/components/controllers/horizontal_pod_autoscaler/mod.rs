@@ -40,7 +40,7 @@ const STATUS: u64 = 3;
 const MEASURE: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
-pub struct HorizontalPodAutoscalerController {
+pub(crate) struct HorizontalPodAutoscalerController {
     syncs: SortedMap<ObjectKey, Sync>,
     /// The selectors of the targets that are known, to find Pods with several autoscalers.
     selectors: SortedMap<ObjectKey, Selector>,

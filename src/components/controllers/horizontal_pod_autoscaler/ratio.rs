@@ -18,7 +18,7 @@ pub struct Ratio {
 
 /// How far the ratio may differ from 1 without a change of the size, in thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Tolerances {
+pub(crate) struct Tolerances {
     up: i64,
     down: i64,
 }
@@ -31,12 +31,12 @@ impl Ratio {
     }
 
     #[must_use]
-    pub fn is_above(self) -> bool {
+    pub(crate) fn is_above(self) -> bool {
         self.used > self.target
     }
 
     #[must_use]
-    pub fn is_below(self) -> bool {
+    pub(crate) fn is_below(self) -> bool {
         self.used < self.target
     }
 
@@ -54,7 +54,7 @@ impl Ratio {
 impl Tolerances {
     /// The tolerances of `spec.behavior`, or the default.
     #[must_use]
-    pub fn of(behavior: Option<&HorizontalPodAutoscalerBehavior>) -> Self {
+    pub(crate) fn of(behavior: Option<&HorizontalPodAutoscalerBehavior>) -> Self {
         Self {
             up: tolerance(behavior.and_then(|behavior| behavior.scale_up.as_ref())),
             down: tolerance(behavior.and_then(|behavior| behavior.scale_down.as_ref())),
@@ -63,7 +63,7 @@ impl Tolerances {
 
     /// Whether a ratio is close enough to 1.
     #[must_use]
-    pub fn include(self, ratio: Ratio) -> bool {
+    pub(crate) fn include(self, ratio: Ratio) -> bool {
         let [down, up] = [self.down, self.up].map(|thousandths| thousandths as f64 * 0.001);
         (1.0 - down..=1.0 + up).contains(&ratio.value())
     }

@@ -50,7 +50,7 @@ impl End {
 /// The earliest time for the next Pod: the back-off after the last failure, which doubles with each
 /// failure since the last success.
 #[must_use]
-pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
+pub(crate) fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
     after(finished.iter().map(|pod| End::of(pod)).collect())
 }
 

@@ -28,25 +28,25 @@ impl Ending {
 
     /// The type of the condition that announces the end, while Pods are still terminating.
     #[must_use]
-    pub fn verdict_type(&self) -> &'static str {
+    pub(crate) fn verdict_type(&self) -> &'static str {
         if self.succeeded { "SuccessCriteriaMet" } else { "FailureTarget" }
     }
 
     /// The type of the final condition.
     #[must_use]
-    pub fn final_type(&self) -> &'static str {
+    pub(crate) fn final_type(&self) -> &'static str {
         if self.succeeded { "Complete" } else { "Failed" }
     }
 
     #[must_use]
-    pub fn condition(&self, type_: &str, now: SimTime) -> JobCondition {
+    pub(crate) fn condition(&self, type_: &str, now: SimTime) -> JobCondition {
         condition(type_, "True", &self.reason, &self.message, now)
     }
 }
 
 /// A new condition with both times set to `now`.
 #[must_use]
-pub fn condition(
+pub(crate) fn condition(
     type_: &str,
     status: &str,
     reason: &str,
@@ -96,7 +96,7 @@ pub fn is_finished(job: &Job) -> bool {
 }
 
 #[must_use]
-pub fn is_suspended(job: &Job) -> bool {
+pub(crate) fn is_suspended(job: &Job) -> bool {
     job.spec.as_ref().and_then(|spec| spec.suspend) == Some(true)
 }
 
@@ -182,7 +182,7 @@ fn is_past_limit_on_failure(job: &Job, pods: &[Arc<Pod>], limit: i32) -> bool {
 
 /// The time left until `activeDeadlineSeconds`; `None` without a deadline.
 #[must_use]
-pub fn deadline_in(job: &Job, now: SimTime) -> Option<SimDuration> {
+pub(crate) fn deadline_in(job: &Job, now: SimTime) -> Option<SimDuration> {
     let seconds = job.spec.as_ref()?.active_deadline_seconds.filter(|_| !is_suspended(job))?;
     let started = job.status.as_ref().and_then(|status| status.start_time.as_ref());
     let start = started.map_or(now, |at| time::sim_time(at.0));

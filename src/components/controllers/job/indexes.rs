@@ -37,7 +37,7 @@ impl Indexes {
 
     /// Removes the indexes from `end` on.
     #[must_use]
-    pub fn below(mut self, end: i32) -> Self {
+    pub(crate) fn below(mut self, end: i32) -> Self {
         self.0.retain(|first, _| *first < end);
         if let Some(last) = self.0.values_mut().last() {
             *last = (*last).min(end - 1);
@@ -45,7 +45,7 @@ impl Indexes {
         self
     }
 
-    pub fn insert(&mut self, index: i32) {
+    pub(crate) fn insert(&mut self, index: i32) {
         self.insert_range(index, index);
     }
 
@@ -80,7 +80,7 @@ impl Indexes {
     }
 
     #[must_use]
-    pub fn intersection_len(&self, other: &Self) -> i32 {
+    pub(crate) fn intersection_len(&self, other: &Self) -> i32 {
         let mut count = 0_i32;
         for (&first, &last) in &self.0 {
             for (&start, &end) in other.0.range(..=last).rev().take_while(|(_, end)| **end >= first)
@@ -103,7 +103,7 @@ impl Indexes {
 
     /// The first `count` indexes below `completions` that are not completed and have no active Pod.
     #[must_use]
-    pub fn missing(&self, completions: i32, active: &[Arc<Pod>], count: usize) -> Vec<i32> {
+    pub(crate) fn missing(&self, completions: i32, active: &[Arc<Pod>], count: usize) -> Vec<i32> {
         let busy: SortedSet<i32> = active.iter().filter_map(|pod| of_pod(pod)).collect();
 
         let mut missing = Vec::new();
@@ -143,12 +143,12 @@ impl fmt::Display for Indexes {
 }
 
 #[must_use]
-pub fn is_indexed(job: &Job) -> bool {
+pub(crate) fn is_indexed(job: &Job) -> bool {
     job.spec.as_ref().and_then(|spec| spec.completion_mode.as_deref()) == Some("Indexed")
 }
 
 #[must_use]
-pub fn of_pod(pod: &Pod) -> Option<i32> {
+pub(crate) fn of_pod(pod: &Pod) -> Option<i32> {
     pod.metadata.annotation(INDEX)?.parse().ok()
 }
 

@@ -38,16 +38,16 @@ use backoff::BackoffRecord;
 use pod_counts::PodCounts;
 use sync::{CREATE, DELETE, Obstacles, Sync, UNTRACK};
 
-pub use rollout_status::rollout_status;
+pub(crate) use rollout_status::rollout_status;
 
 /// The finalizer that keeps a Pod until it has been counted. Source: `batch.JobTrackingFinalizer`.
-pub const FINALIZER: &str = "batch.kubernetes.io/job-tracking";
+pub(crate) const FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// The name of this controller in `spec.managedBy`. Source: `batch.JobControllerName`.
 const MANAGER: &str = "kubernetes.io/job-controller";
 
 #[derive(Clone, Debug, Default)]
-pub struct JobController {
+pub(crate) struct JobController {
     expectations: Expectations,
     syncs: SortedMap<ObjectKey, Sync>,
     orphans: Orphans,
@@ -249,7 +249,7 @@ fn is_managed_elsewhere(job: &Job) -> bool {
 
 /// Whether a Pod still has the finalizer.
 #[must_use]
-pub fn is_tracked(pod: &Pod) -> bool {
+pub(crate) fn is_tracked(pod: &Pod) -> bool {
     pod.metadata.common().finalizers.iter().flatten().any(|one| one == FINALIZER)
 }
 

@@ -213,7 +213,7 @@ impl PodCounts {
     }
 
     #[must_use]
-    pub fn succeeded(&self, job: &Job) -> i32 {
+    pub(crate) fn succeeded(&self, job: &Job) -> i32 {
         if indexes::is_indexed(job) {
             return self.completed.len();
         }
@@ -221,13 +221,13 @@ impl PodCounts {
     }
 
     #[must_use]
-    pub fn failed(&self) -> i32 {
+    pub(crate) fn failed(&self) -> i32 {
         self.counted_failed.wrapping_add(to_i32(self.uncounted_failed.len()))
     }
 
     /// The uncounted Pods in the format of the status.
     #[must_use]
-    pub fn uncounted(&self) -> UncountedTerminatedPods {
+    pub(crate) fn uncounted(&self) -> UncountedTerminatedPods {
         UncountedTerminatedPods {
             succeeded: uid_list(&self.uncounted_succeeded),
             failed: uid_list(&self.uncounted_failed),
@@ -265,6 +265,6 @@ fn completions(job: &Job) -> i32 {
 
 /// Whether a Pod is replaced only once it has failed, and not when its deletion begins.
 #[must_use]
-pub fn replaces_only_failed(job: &Job) -> bool {
+pub(crate) fn replaces_only_failed(job: &Job) -> bool {
     job.spec.as_ref().and_then(|spec| spec.pod_replacement_policy.as_deref()) == Some("Failed")
 }

@@ -18,7 +18,7 @@ use super::indexes::{self, Indexes};
 pub const FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
 /// The annotation with the number of ignored failures. Source:
 /// `jobIndexIgnoredFailureCountAnnotation`.
-pub const IGNORED: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
+pub(crate) const IGNORED: &str = "batch.kubernetes.io/job-index-ignored-failure-count";
 
 /// What the failure of a Pod means for its Job.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub enum FailureAction {
 
 /// Applies `podFailurePolicy` to a failed Pod. Source: `matchPodFailurePolicy`.
 #[must_use]
-pub fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
+pub(crate) fn match_pod_failure_policy(job: &Job, pod: &Pod) -> FailureAction {
     let policy = job.spec.as_ref().and_then(|spec| spec.pod_failure_policy.as_ref());
     // The first rule that matches decides.
     for (index, rule) in policy.iter().flat_map(|policy| &policy.rules).enumerate() {
@@ -107,7 +107,7 @@ fn by_condition(pod: &Pod, rule: &PodFailurePolicyRule) -> Option<String> {
 
 /// `backoffLimitPerIndex` of an Indexed Job.
 #[must_use]
-pub fn limit_per_index(job: &Job) -> Option<i32> {
+pub(crate) fn limit_per_index(job: &Job) -> Option<i32> {
     job.spec
         .as_ref()
         .and_then(|spec| spec.backoff_limit_per_index)
@@ -158,12 +158,12 @@ struct FailureCount {
 impl IndexFailures {
     /// Starts from the failed indexes in the status.
     #[must_use]
-    pub fn from_status(text: &str) -> Self {
+    pub(crate) fn from_status(text: &str) -> Self {
         Self { failed: Indexes::parse(text), counts: SortedMap::new() }
     }
 
     /// Adds a failed Pod of this index.
-    pub fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
+    pub(crate) fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
         let Some(limit) = limit_per_index(job) else { return };
 
         let action = match_pod_failure_policy(job, pod);
@@ -183,14 +183,14 @@ impl IndexFailures {
 
     /// The earliest time for the next Pod of this index.
     #[must_use]
-    pub fn next_try(&self, index: i32) -> Option<SimTime> {
+    pub(crate) fn next_try(&self, index: i32) -> Option<SimTime> {
         let count = self.counts.get(&index)?;
         Some(count.last_at + backoff::wait(count.counted.wrapping_add(count.ignored)))
     }
 
     /// The annotations of the next Pod of this index.
     #[must_use]
-    pub fn annotations(&self, index: i32) -> Vec<(&'static str, String)> {
+    pub(crate) fn annotations(&self, index: i32) -> Vec<(&'static str, String)> {
         let FailureCount { counted, ignored, .. } =
             self.counts.get(&index).copied().unwrap_or_default();
         let mut carried = vec![(FAILURES, counted.to_string())];
@@ -202,7 +202,7 @@ impl IndexFailures {
 
     /// The shortest remaining back-off of these indexes.
     #[must_use]
-    pub fn shortest_wait(&self, indexes: &[i32], now: SimTime) -> Option<SimDuration> {
+    pub(crate) fn shortest_wait(&self, indexes: &[i32], now: SimTime) -> Option<SimDuration> {
         let waits = indexes.iter().filter_map(|index| self.next_try(*index)).filter(|at| *at > now);
         waits.min().map(|at| at.since(now))
     }

@@ -11,7 +11,7 @@ use super::{backoff, conditions};
 use crate::rollout_status::{BlockingPod, RolloutStatus};
 
 #[must_use]
-pub fn rollout_status(job: &Arc<Job>, caches: &Caches, now: SimTime) -> RolloutStatus {
+pub(crate) fn rollout_status(job: &Arc<Job>, caches: &Caches, now: SimTime) -> RolloutStatus {
     for type_ in ["Failed", "FailureTarget"] {
         if let Some(failed) = conditions::holding(job, type_) {
             return RolloutStatus::Failed(failed.message.clone().unwrap_or_default());

@@ -10,7 +10,7 @@ use podlab_model::{Kind, time};
 
 /// The objects and errors that are left in a namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RemainingContent {
+pub(crate) struct RemainingContent {
     pub objects: BTreeMap<Kind, usize>,
     /// The number of objects with each finalizer.
     pub finalizers: BTreeMap<String, usize>,
@@ -50,7 +50,7 @@ const CONDITIONS: [(&str, &str, &str); 5] = [
 impl RemainingContent {
     /// Whether no content is left. `unserved` does not count.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.objects.is_empty() && self.finalizers.is_empty() && self.errors.is_empty()
     }
 
@@ -117,7 +117,7 @@ fn resource(kind: Kind) -> String {
 
 /// The namespace with conditions about the remaining content; `None` when they are right.
 #[must_use]
-pub fn with_conditions(
+pub(crate) fn with_conditions(
     namespace: &Namespace,
     remaining: &RemainingContent,
     now: SimTime,

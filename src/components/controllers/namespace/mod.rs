@@ -36,7 +36,7 @@ const STATUS: u64 = 0x300;
 const FINALIZE: u64 = 0x400;
 
 #[derive(Clone, Debug, Default)]
-pub struct NamespaceController {
+pub(crate) struct NamespaceController {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 

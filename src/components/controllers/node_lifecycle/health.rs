@@ -13,7 +13,7 @@ use podlab_model::{Meta, time};
 /// `cmd/kube-controller-manager/app/options/nodelifecyclecontroller.go`.
 pub const MONITOR_GRACE: SimDuration = SimDuration::from_secs(50);
 /// The same for a node that has never reported.
-pub const STARTUP_GRACE: SimDuration = SimDuration::from_secs(60);
+pub(crate) const STARTUP_GRACE: SimDuration = SimDuration::from_secs(60);
 /// The conditions that become Unknown, in the order in which missing ones are added.
 const CONDITIONS: [&str; 4] = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 
@@ -35,7 +35,7 @@ pub enum Readiness {
 }
 
 #[must_use]
-pub fn readiness(node: &Node) -> Readiness {
+pub(crate) fn readiness(node: &Node) -> Readiness {
     match node.condition("Ready").map(|condition| condition.status.as_str()) {
         Some("True") => Readiness::True,
         Some("False") => Readiness::False,
@@ -51,7 +51,7 @@ pub fn renew_time(lease: &Lease) -> Option<&MicroTime> {
 impl Health {
     /// Compares a node and its lease with the last observation.
     #[must_use]
-    pub fn observed(
+    pub(crate) fn observed(
         before: Option<&Self>,
         node: &Node,
         lease: Option<&Lease>,
@@ -77,7 +77,7 @@ impl Health {
     }
 
     /// Compares the [`renew_time`] of the lease with the last observation.
-    pub fn observe_lease(&mut self, renewed: Option<&MicroTime>, now: SimTime) {
+    pub(crate) fn observe_lease(&mut self, renewed: Option<&MicroTime>, now: SimTime) {
         let Some(renewed) = renewed else { return };
         if self.renewed.as_ref().is_none_or(|seen| seen.0 < renewed.0) {
             self.probed_at = now;
@@ -87,7 +87,7 @@ impl Health {
 
     /// Whether the node has been silent for too long.
     #[must_use]
-    pub fn is_overdue(&self, now: SimTime) -> bool {
+    pub(crate) fn is_overdue(&self, now: SimTime) -> bool {
         let grace = if self.has_condition { MONITOR_GRACE } else { STARTUP_GRACE };
         now > self.probed_at + grace
     }
@@ -96,7 +96,7 @@ impl Health {
 /// The node with the status Unknown in its conditions; `None` when its Ready condition is Unknown
 /// already.
 #[must_use]
-pub fn with_unknown_conditions(node: &Node, now: SimTime) -> Option<Node> {
+pub(crate) fn with_unknown_conditions(node: &Node, now: SimTime) -> Option<Node> {
     if node.condition("Ready").is_some_and(|condition| condition.status == "Unknown") {
         return None;
     }

@@ -48,7 +48,7 @@ const POD: u64 = 3;
 const LABELS: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
-pub struct NodeLifecycleController {
+pub(crate) struct NodeLifecycleController {
     nodes: FastMap<Arc<str>, NodeState>,
     /// The nodes that the next check must read: changed ones, and those that were not ready or had
     /// a taint to lose. For all others the lease is enough.
@@ -240,10 +240,6 @@ impl Controller for NodeLifecycleController {
 }
 
 impl NodeLifecycleController {
-    pub fn zones(&self) -> impl Iterator<Item = (&str, &Zone)> {
-        self.zones.iter().map(|(name, zone)| (name.as_str(), zone))
-    }
-
     /// The periodic check of all nodes and zones. Source: `monitorNodeHealth`.
     fn monitor(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
         let mut counts = self.check_leases(enqueue.now);

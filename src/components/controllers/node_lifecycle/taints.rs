@@ -11,8 +11,8 @@ use podlab_model::well_known;
 use super::health::Readiness;
 
 /// Source: `core/v1/well_known_taints.go`.
-pub const NOT_READY: &str = well_known::NOT_READY_TAINT;
-pub const UNREACHABLE: &str = well_known::UNREACHABLE_TAINT;
+pub(crate) const NOT_READY: &str = well_known::NOT_READY_TAINT;
+pub(crate) const UNREACHABLE: &str = well_known::UNREACHABLE_TAINT;
 /// Conditions with their NoSchedule taints.
 const PRESSURES: [(&str, &str); 4] = [
     ("MemoryPressure", well_known::MEMORY_PRESSURE_TAINT),
@@ -33,7 +33,7 @@ pub enum NoExecuteTaint {
 
 /// The key of the NoExecute taint for a readiness.
 #[must_use]
-pub fn no_execute_key(readiness: Readiness) -> Option<&'static str> {
+pub(crate) fn no_execute_key(readiness: Readiness) -> Option<&'static str> {
     match readiness {
         Readiness::True => None,
         Readiness::False => Some(NOT_READY),
@@ -43,18 +43,18 @@ pub fn no_execute_key(readiness: Readiness) -> Option<&'static str> {
 
 /// The other one of the two NoExecute keys.
 #[must_use]
-pub fn other_key(key: &str) -> &'static str {
+pub(crate) fn other_key(key: &str) -> &'static str {
     if key == NOT_READY { UNREACHABLE } else { NOT_READY }
 }
 
 #[must_use]
-pub fn has_no_execute(node: &Node, key: &str) -> bool {
+pub(crate) fn has_no_execute(node: &Node, key: &str) -> bool {
     node.taints().iter().any(|taint| taint.key == key && taint.effect == "NoExecute")
 }
 
 /// The taints that a node should have; `None` when it has them. New ones come last.
 #[must_use]
-pub fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
+pub(crate) fn wanted(node: &Node, no_execute: NoExecuteTaint, now: SimTime) -> Option<Vec<Taint>> {
     let no_schedule_keys = no_schedule_keys(node);
 
     // Taints of users and of other controllers stay as they are.

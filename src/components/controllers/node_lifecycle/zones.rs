@@ -88,15 +88,11 @@ impl Zone {
         }
     }
 
-    pub fn leave(&mut self, node: &str) {
+    pub(crate) fn leave(&mut self, node: &str) {
         if let Some(place) = self.place_of(node) {
             self.waiting.remove(place);
             self.numbers.remove(node);
         }
-    }
-
-    pub fn waiting(&self) -> impl Iterator<Item = &Arc<str>> {
-        self.waiting.iter().map(|(_, node)| node)
     }
 
     fn place_of(&self, node: &str) -> Option<usize> {
@@ -105,7 +101,7 @@ impl Zone {
     }
 
     /// Takes `node` from the queue if it is its turn; `None` if it is not queued.
-    pub fn turn(&mut self, node: &str, now: SimTime) -> Option<Turn> {
+    pub(crate) fn turn(&mut self, node: &str, now: SimTime) -> Option<Turn> {
         let place = self.place_of(node)? as u64;
         let Some(interval) = self.interval else { return Some(Turn::Never) };
         if place == 0 && now >= self.next_at {
@@ -153,7 +149,11 @@ pub enum Disruption {
 }
 
 /// Adds a node to the numbers of ready and not ready nodes of its zone.
-pub fn count_node(counts: &mut BTreeMap<String, (usize, usize)>, zone: &str, is_ready: bool) {
+pub(crate) fn count_node(
+    counts: &mut BTreeMap<String, (usize, usize)>,
+    zone: &str,
+    is_ready: bool,
+) {
     // This runs for each node every few seconds, so the name is copied only for a new zone.
     let (ready, not_ready) = match counts.get_mut(zone) {
         Some(count) => count,
@@ -164,7 +164,7 @@ pub fn count_node(counts: &mut BTreeMap<String, (usize, usize)>, zone: &str, is_
 
 /// Updates the states of all zones from the numbers of ready and not ready nodes. Source:
 /// `handleDisruption`.
-pub fn handle_disruption(
+pub(crate) fn handle_disruption(
     zones: &mut BTreeMap<String, Zone>,
     counts: &BTreeMap<String, (usize, usize)>,
     now: SimTime,
@@ -203,7 +203,7 @@ pub fn handle_disruption(
 
 /// Region and zone of a node. Source: `component-helpers/node/topology`, `GetZoneKey`.
 #[must_use]
-pub fn zone_of(node: &Node) -> String {
+pub(crate) fn zone_of(node: &Node) -> String {
     // The deprecated labels win.
     let label =
         |old, new| node.metadata.label(old).or(node.metadata.label(new)).unwrap_or_default();

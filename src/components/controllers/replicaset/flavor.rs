@@ -31,7 +31,7 @@ impl Flavor {
     }
 
     #[must_use]
-    pub fn controller(self) -> &'static str {
+    pub(crate) fn controller(self) -> &'static str {
         match self {
             Self::ReplicaSet => "replicaset-controller",
             Self::ReplicationController => "replication-controller",
@@ -39,7 +39,7 @@ impl Flavor {
     }
 
     #[must_use]
-    pub fn watches(self) -> &'static [Kind] {
+    pub(crate) fn watches(self) -> &'static [Kind] {
         match self {
             Self::ReplicaSet => &[Kind::ReplicaSet, Kind::Pod],
             Self::ReplicationController => &[Kind::ReplicationController, Kind::Pod],
@@ -83,7 +83,7 @@ impl Flavor {
 
     /// The fields of a status that the kind has.
     #[must_use]
-    pub fn supported_status(self, status: ReplicaSetStatus) -> ReplicaSetStatus {
+    pub(crate) fn supported_status(self, status: ReplicaSetStatus) -> ReplicaSetStatus {
         match self {
             Self::ReplicaSet => status,
             Self::ReplicationController => {
@@ -94,7 +94,7 @@ impl Flavor {
 
     /// The object with a new status.
     #[must_use]
-    pub fn with_status(self, rs: &ReplicaSet, status: ReplicaSetStatus) -> Object {
+    pub(crate) fn with_status(self, rs: &ReplicaSet, status: ReplicaSetStatus) -> Object {
         match self {
             Self::ReplicaSet => {
                 let mut rs = rs.clone();

@@ -40,7 +40,7 @@ const CREATE: u64 = 1;
 const DELETE: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
-pub struct ReplicaSetController {
+pub(crate) struct ReplicaSetController {
     flavor: Flavor,
     expectations: Expectations,
     orphans: Orphans,
@@ -188,7 +188,7 @@ impl Controller for ReplicaSetController {
 
 impl ReplicaSetController {
     #[must_use]
-    pub fn of(flavor: Flavor) -> Self {
+    pub(crate) fn of(flavor: Flavor) -> Self {
         Self { flavor, ..Self::default() }
     }
 

@@ -14,7 +14,7 @@ use crate::controller_ref::controller_uid;
 
 /// By the UID of the ReplicaSet.
 #[derive(Clone, Debug, Default)]
-pub struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
+pub(crate) struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
 
 /// The counts of one ReplicaSet, with what each Pod has added to them.
 #[derive(Clone, Debug)]
@@ -51,7 +51,7 @@ pub struct PodCounts {
 
 impl PodCounters {
     /// Updates the counters that exist. A ReplicaSet gets its counter at its first sync.
-    pub fn observe(&mut self, delta: &Delta) {
+    pub(crate) fn observe(&mut self, delta: &Delta) {
         if self.0.is_empty() {
             return;
         }
@@ -75,12 +75,12 @@ impl PodCounters {
         }
     }
 
-    pub fn forget(&mut self, uid: &str) {
+    pub(crate) fn forget(&mut self, uid: &str) {
         self.0.swap_remove(uid);
     }
 
     /// The counts of a ReplicaSet with its selector; `None` if that is invalid.
-    pub fn count(
+    pub(crate) fn count(
         &mut self,
         rs: &ReplicaSet,
         caches: &Caches,

@@ -45,7 +45,7 @@ struct Comparison {
 
 /// Pods in the order of deletion.
 #[derive(Debug)]
-pub struct Ranking<'a> {
+pub(crate) struct Ranking<'a> {
     ranks: Vec<Rank<'a>>,
     count: usize,
     now: SimTime,
@@ -71,7 +71,12 @@ impl<'a> Ranking<'a> {
     /// For the deletion of `count` Pods. `related` are the Pods of all ReplicaSets with the same
     /// owner; they show which nodes have several. If all Pods go, they keep their order.
     #[must_use]
-    pub fn new(pods: &'a [Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> Self {
+    pub(crate) fn new(
+        pods: &'a [Arc<Pod>],
+        related: &[Arc<Pod>],
+        count: usize,
+        now: SimTime,
+    ) -> Self {
         let mut pods_per_node: FastMap<&str, usize> = FastMap::default();
         for pod in related.iter().filter(|pod| pod.is_active()) {
             *pods_per_node.entry(pod.node_name()).or_default() += 1;
@@ -85,14 +90,14 @@ impl<'a> Ranking<'a> {
     }
 
     #[must_use]
-    pub fn victims(&self) -> Vec<Arc<Pod>> {
+    pub(crate) fn victims(&self) -> Vec<Arc<Pod>> {
         self.ranks[..self.count].iter().map(|rank| Arc::clone(rank.pod)).collect()
     }
 
     /// The victims, each with the criterion that puts it before the first Pod that stays:
     /// `web-x (NotReady)`.
     #[must_use]
-    pub fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let (going, staying) = self.ranks.split_at(self.count);
         let mut named = Vec::new();
         for rank in going.iter().take(NAMED_MAX) {
@@ -129,7 +134,8 @@ impl<'a> Rank<'a> {
 
 /// See [`Ranking::new`].
 #[must_use]
-pub fn pods_to_delete(
+#[cfg(test)]
+pub(crate) fn pods_to_delete(
     pods: &[Arc<Pod>],
     related: &[Arc<Pod>],
     count: usize,

@@ -29,7 +29,7 @@ pub struct Counts {
 
 /// The time until a Pod has been ready for `min_ready` seconds; `None` if it is not ready.
 #[must_use]
-pub fn until_available(pod: &Pod, min_ready: i32, now: SimTime) -> Option<SimDuration> {
+pub(crate) fn until_available(pod: &Pod, min_ready: i32, now: SimTime) -> Option<SimDuration> {
     let condition =
         pod.status.condition_state("Ready").filter(|condition| condition.status == "True")?;
     if min_ready <= 0 {
@@ -115,7 +115,7 @@ pub fn status(
 
 /// Whether two statuses are equal; a missing count is 0.
 #[must_use]
-pub fn same(one: Option<&ReplicaSetStatus>, two: &ReplicaSetStatus) -> bool {
+pub(crate) fn same(one: Option<&ReplicaSetStatus>, two: &ReplicaSetStatus) -> bool {
     one.is_some_and(|one| without_zeros(one) == without_zeros(two))
 }
 

@@ -21,7 +21,7 @@ pub fn ordinal(set: &StatefulSet, pod: &Pod) -> Option<i32> {
 }
 
 #[must_use]
-pub fn pod_name(set: &StatefulSet, ordinal: i32) -> String {
+pub(crate) fn pod_name(set: &StatefulSet, ordinal: i32) -> String {
     format!("{}-{ordinal}", set.metadata.name())
 }
 

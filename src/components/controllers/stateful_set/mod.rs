@@ -32,14 +32,14 @@ use state::StatefulSetState;
 use sync::Sync;
 use tasks::{Planner, Tasks};
 
-pub use rollout_status::rollout_status;
+pub(crate) use rollout_status::rollout_status;
 
 // The tags of calls, beside those of `tasks`.
 const REVISION: u64 = 1;
 const PRUNE: u64 = 5;
 
 #[derive(Clone, Debug, Default)]
-pub struct StatefulSetController {
+pub(crate) struct StatefulSetController {
     orphans: OrphanedDependents,
     syncs: SortedMap<ObjectKey, Sync>,
 }

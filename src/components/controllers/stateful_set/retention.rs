@@ -29,7 +29,7 @@ impl Policy {
 /// The claim of `pod` with the right owners; `None` when it has them. `is_surplus`: the Pod is
 /// beyond `spec.replicas`.
 #[must_use]
-pub fn with_owners(
+pub(crate) fn with_owners(
     claim: &PersistentVolumeClaim,
     set: &StatefulSet,
     pod: &Pod,

@@ -12,7 +12,7 @@ use super::state::is_healthy;
 use crate::rollout_status::{BlockingPod, RolloutStatus};
 
 #[must_use]
-pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus {
+pub(crate) fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus {
     let Some(spec) = &set.spec else { return RolloutStatus::Progressing };
     let status = set.status.clone().unwrap_or_default();
     if status.observed_generation < set.metadata.generation {

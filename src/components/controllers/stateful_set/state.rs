@@ -96,12 +96,6 @@ impl StatefulSetState {
             + i64::from(self.set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1))
     }
 
-    /// Pods with a lower ordinal keep the old revision.
-    #[must_use]
-    pub fn partition(&self) -> i32 {
-        i32::try_from(self.partition_end()).unwrap_or(i32::MAX)
-    }
-
     fn partition_end(&self) -> i64 {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
@@ -110,7 +104,7 @@ impl StatefulSetState {
     }
 
     #[must_use]
-    pub fn is_on_delete(&self) -> bool {
+    pub(crate) fn is_on_delete(&self) -> bool {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete")
     }
@@ -122,7 +116,7 @@ impl StatefulSetState {
 
     /// The time until a Pod has been ready for `minReadySeconds`; `None` when it is not ready.
     #[must_use]
-    pub fn until_available(&self, pod: &Pod) -> Option<SimDuration> {
+    pub(crate) fn until_available(&self, pod: &Pod) -> Option<SimDuration> {
         let min_ready = self.set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
         until_available(pod, min_ready, self.now).filter(|_| is_healthy(pod))
     }
@@ -138,20 +132,20 @@ impl StatefulSetState {
     }
 
     #[must_use]
-    pub fn next_check(&self) -> Option<SimDuration> {
+    pub(crate) fn next_check(&self) -> Option<SimDuration> {
         let waits = self.pods.values().filter_map(|pod| self.until_available(pod));
         waits.filter(|wait| *wait > SimDuration::ZERO).min()
     }
 
     /// Whether an ordinal is outside of the range of the set.
     #[must_use]
-    pub fn is_surplus(&self, ordinal: i32) -> bool {
+    pub(crate) fn is_surplus(&self, ordinal: i32) -> bool {
         ordinal < self.start() || i64::from(ordinal) >= self.end()
     }
 
     /// Whether a Pod or the set itself uses a revision.
     #[must_use]
-    pub fn uses(&self, revision: &str) -> bool {
+    pub(crate) fn uses(&self, revision: &str) -> bool {
         revision == self.current
             || revision == self.update
             || self.pods.values().any(|pod| identity::revision(pod) == revision)
@@ -210,7 +204,7 @@ impl StatefulSetState {
     /// The next steps: one at a time with ordered Pods, all at once with
     /// `podManagementPolicy: Parallel`.
     #[must_use]
-    pub fn steps(&self) -> Vec<Step> {
+    pub(crate) fn steps(&self) -> Vec<Step> {
         let mut steps = Vec::new();
         if self.create_missing(&mut steps) && self.scale_down(&mut steps) && !self.is_on_delete() {
             self.rolling_update(&mut steps);
@@ -331,6 +325,6 @@ fn template_of(set: &StatefulSet) -> PodTemplateSpec {
 
 /// Running, ready and not being deleted.
 #[must_use]
-pub fn is_healthy(pod: &Pod) -> bool {
+pub(crate) fn is_healthy(pod: &Pod) -> bool {
     pod.has_phase(PodPhase::Running) && pod.is_ready() && !pod.metadata.is_terminating()
 }

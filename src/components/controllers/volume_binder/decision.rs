@@ -18,7 +18,7 @@ use super::step::{BIND_COMPLETED, BOUND_BY_CONTROLLER, Pair, Step};
 
 /// The annotation with the scheduler's choice of a node. Source:
 /// `component-helpers/storage/volume`.
-pub const SELECTED_NODE: &str = well_known::SELECTED_NODE_ANNOTATION;
+pub(crate) const SELECTED_NODE: &str = well_known::SELECTED_NODE_ANNOTATION;
 
 #[derive(Clone, Debug, Default)]
 pub struct Decision {
@@ -37,7 +37,7 @@ fn text(value: Option<&String>) -> &str {
 }
 
 #[must_use]
-pub fn for_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches) -> Decision {
+pub(crate) fn for_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches) -> Decision {
     let mut decision = Decision::default();
     decision.pair.claim = Some(Arc::clone(claim));
 
@@ -220,7 +220,7 @@ fn provision(
 }
 
 #[must_use]
-pub fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
+pub(crate) fn for_volume(volume: &Arc<PersistentVolume>, caches: &Caches) -> Decision {
     let mut decision = Decision::default();
     decision.pair.volume = Some(Arc::clone(volume));
 
@@ -341,7 +341,7 @@ fn undeletable(volume: &PersistentVolume) -> Option<String> {
 
 /// The claim of a volume, if the binding is not complete. It is synced when the volume changes.
 #[must_use]
-pub fn claim_to_finish(volume: &PersistentVolume, caches: &Caches) -> Option<ObjectKey> {
+pub(crate) fn claim_to_finish(volume: &PersistentVolume, caches: &Caches) -> Option<ObjectKey> {
     let reference = volume.spec.as_ref()?.claim_ref.as_ref()?;
     let namespace = text(reference.namespace.as_ref());
     let name = text(reference.name.as_ref());

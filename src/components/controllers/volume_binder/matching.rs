@@ -159,7 +159,7 @@ fn is_free(volume: &PersistentVolume) -> bool {
 
 /// Why a volume that a claim names cannot be used; `None` if it can.
 #[must_use]
-pub fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Option<String> {
+pub(crate) fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Option<String> {
     if volume.metadata.is_terminating() {
         return Some(format!("the volume is marked for deletion \"{}\"", volume.metadata.name()));
     }

@@ -32,7 +32,7 @@ const CHECK: u64 = 1;
 const STEP: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
-pub struct VolumeBinder {
+pub(crate) struct VolumeBinder {
     syncs: SortedMap<ObjectKey, Sync>,
 }
 

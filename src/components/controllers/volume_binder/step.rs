@@ -14,9 +14,9 @@ use crate::calls::status_update;
 
 /// The claim or volume was bound by this controller and not by a user. Source:
 /// `component-helpers/storage/volume`.
-pub const BOUND_BY_CONTROLLER: &str = well_known::BOUND_BY_CONTROLLER_ANNOTATION;
+pub(crate) const BOUND_BY_CONTROLLER: &str = well_known::BOUND_BY_CONTROLLER_ANNOTATION;
 /// The claim has been bound once.
-pub const BIND_COMPLETED: &str = well_known::BIND_COMPLETED_ANNOTATION;
+pub(crate) const BIND_COMPLETED: &str = well_known::BIND_COMPLETED_ANNOTATION;
 /// The annotations with the provisioner of a claim.
 pub(super) const PROVISIONER: [&str; 2] =
     ["volume.beta.kubernetes.io/storage-provisioner", well_known::STORAGE_PROVISIONER_ANNOTATION];
@@ -55,7 +55,7 @@ pub struct Pair {
 
 impl Pair {
     /// Stores the newer state of one of the two.
-    pub fn replace(&mut self, object: &Object) {
+    pub(crate) fn replace(&mut self, object: &Object) {
         match object {
             Object::PersistentVolume(volume) => self.volume = Some(Arc::clone(volume)),
             Object::PersistentVolumeClaim(claim) => self.claim = Some(Arc::clone(claim)),

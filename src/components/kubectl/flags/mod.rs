@@ -40,7 +40,7 @@ pub(crate) fn parse(
 
 /// Parses a Go duration: `30s`, `1m30s`, `1.5h`, `500ms`. Negative durations become zero.
 #[must_use]
-pub fn parse_duration(text: &str) -> Option<SimDuration> {
+pub(crate) fn parse_duration(text: &str) -> Option<SimDuration> {
     match text.strip_prefix('-') {
         Some(magnitude) => SimDuration::parse(magnitude).map(|_| SimDuration::ZERO),
         None => SimDuration::parse(text),

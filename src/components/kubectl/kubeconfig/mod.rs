@@ -192,11 +192,6 @@ impl Kubeconfig {
             .insert(name.into(), Context { user: name.into(), namespace: namespace.into() });
     }
 
-    pub fn set_namespace(&mut self, namespace: &str) {
-        self.contexts.get_mut(&self.current).expect("the current context exists").namespace =
-            namespace.into();
-    }
-
     #[must_use]
     pub fn current_name(&self) -> &str {
         &self.current

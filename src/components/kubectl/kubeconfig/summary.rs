@@ -89,15 +89,6 @@ impl Kubeconfig {
         document.to_text()
     }
 
-    /// The text of a file, with the changes that lead from `old` to this; `None` if it is
-    /// malformed.
-    #[must_use]
-    pub fn update_text(&self, old: &Self, text: &[u8]) -> Option<String> {
-        let mut document = Document::parse("", text).ok()?;
-        self.write_changes(Some(old), &mut document);
-        Some(document.to_text())
-    }
-
     /// Nothing can remove a context or a user from a [`Kubeconfig`], or change a certificate.
     fn write_changes(&self, old: Option<&Self>, document: &mut Document) {
         document.current.clone_from(&self.current);

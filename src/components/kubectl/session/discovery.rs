@@ -29,7 +29,7 @@ impl Session<'_> {
     }
 
     /// Whether the cluster announces `metrics.k8s.io`.
-    pub fn has_metrics(&mut self) -> Result<bool, Failure> {
+    pub(crate) fn has_metrics(&mut self) -> Result<bool, Failure> {
         let key = ObjectKey::new(Kind::APIService, "", metrics::API_SERVICE);
         Ok(self.discover(self.request_for(Verb::Get, &key))?.is_some())
     }

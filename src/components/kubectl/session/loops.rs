@@ -77,7 +77,7 @@ impl Session<'_> {
     }
 
     /// Calls `body` for each item; returns its results and adds its errors to `failures`.
-    pub fn each<I, T: Clone + Send + Sync + 'static>(
+    pub(crate) fn each<I, T: Clone + Send + Sync + 'static>(
         &mut self,
         items: &[I],
         failures: &mut Vec<Failure>,

@@ -104,7 +104,7 @@ impl<'r> Session<'r> {
     }
 
     #[must_use]
-    pub fn workspace(&self) -> &'r Workspace {
+    pub(crate) fn workspace(&self) -> &'r Workspace {
         self.workspace
     }
 
@@ -166,7 +166,7 @@ impl<'r> Session<'r> {
     }
 
     /// Prints a warning as kubectl does.
-    pub fn warn(&mut self, warning: &str) {
+    pub(crate) fn warn(&mut self, warning: &str) {
         self.err(&format!("Warning: {warning}\n"));
     }
 
@@ -206,7 +206,7 @@ impl<'r> Session<'r> {
     }
 
     /// Makes later requests ask for `managedFields`.
-    pub fn show_managed_fields(&mut self) {
+    pub(crate) fn show_managed_fields(&mut self) {
         self.managed_fields = true;
     }
 
@@ -255,7 +255,7 @@ impl<'r> Session<'r> {
     }
 
     /// Starts a timer if there is a timeout.
-    pub fn deadline(&mut self, after: Option<SimDuration>) -> Option<Handle> {
+    pub(crate) fn deadline(&mut self, after: Option<SimDuration>) -> Option<Handle> {
         after.map(|after| self.timer(after))
     }
 
@@ -370,36 +370,12 @@ impl<'r> Session<'r> {
         body.clone()
     }
 
-    pub fn sleep(&mut self, duration: SimDuration) -> Result<(), Failure> {
+    pub(crate) fn sleep(&mut self, duration: SimDuration) -> Result<(), Failure> {
         let timer = self.timer(duration);
         self.next(&[timer]).map(|_| ())
     }
 
-    /// Opens `text` in the editor; `None` if it was not saved.
-    pub fn edit(&mut self, text: &str) -> Result<Option<String>, Failure> {
-        self.check_suspended()?;
-        let is_issued = matches!(self.journal.entries.get(self.cursor), Some(Entry::Issued(_)));
-        if is_issued {
-            self.cursor += 1;
-        } else {
-            self.journal.entries.push(Entry::Issued(Journal::EDITOR_ID));
-            self.cursor += 1;
-            self.emit(Step::Edit { text: text.to_owned() });
-        }
-
-        let (_, arrival) = self.next(&[Handle(Journal::EDITOR_ID)])?;
-        match &*arrival {
-            Arrival::Edited(text) => Ok(text.clone()),
-            _ => Ok(None),
-        }
-    }
-
-    /// Writes a file into the user's workspace.
-    pub fn write_file(&mut self, file: &str, text: &str) {
-        self.issue(|_| Step::Write { file: file.to_owned(), text: text.to_owned() });
-    }
-
-    pub fn save_kubeconfig(&mut self, kubeconfig: Kubeconfig) {
+    pub(crate) fn save_kubeconfig(&mut self, kubeconfig: Kubeconfig) {
         self.issue(|_| Step::Kubeconfig(Arc::new(kubeconfig)));
     }
 
@@ -424,7 +400,7 @@ impl<'r> Session<'r> {
     }
 
     /// Opens a watch from `revision`. With `None`, the watch starts with the existing objects.
-    pub fn watch(
+    pub(crate) fn watch(
         &mut self,
         kind: Kind,
         namespace: &str,
@@ -462,7 +438,7 @@ impl<'r> Session<'r> {
     }
 }
 
-pub fn into_object(response: Response) -> Result<Object, Failure> {
+pub(crate) fn into_object(response: Response) -> Result<Object, Failure> {
     match response.payload {
         Payload::Object(object) => Ok(object),
         _ => Err(Failure::client("the server answered with something else than an object")),

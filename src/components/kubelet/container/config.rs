@@ -31,7 +31,11 @@ pub enum ConfigError {
 }
 
 /// A request or limit of a container.
-pub fn amount(list: Option<&ResourceRequirements>, is_limit: bool, name: &str) -> Option<Quantity> {
+pub(crate) fn amount(
+    list: Option<&ResourceRequirements>,
+    is_limit: bool,
+    name: &str,
+) -> Option<Quantity> {
     let list = list?;
     let map = if is_limit { list.limits.as_ref() } else { list.requests.as_ref() };
     Quantity::parse(&map?.get(name)?.0).ok()

@@ -257,7 +257,7 @@ fn missing_key(key: &str, kind: &str, namespace: &str, name: &str) -> ConfigErro
 
 /// Replaces every `$(NAME)` by its value. An unknown one stays as it is. `$$` becomes `$`.
 #[must_use]
-pub fn expand(text: &str, variables: &Variables) -> String {
+pub(crate) fn expand(text: &str, variables: &Variables) -> String {
     let mut result = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {

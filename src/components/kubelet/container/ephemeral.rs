@@ -15,7 +15,7 @@ use crate::container::slot::{ContainerSlot, Role};
 
 /// Adds the ephemeral containers of a Pod to the end of its `containers`.
 #[must_use]
-pub fn merged(pod: Arc<Pod>) -> Arc<Pod> {
+pub(crate) fn merged(pod: Arc<Pod>) -> Arc<Pod> {
     let Some(ephemeral) = pod.spec.ephemeral_containers.as_ref().filter(|all| !all.is_empty())
     else {
         return pod;

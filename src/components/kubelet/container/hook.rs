@@ -31,7 +31,7 @@ pub enum HookRun {
 
 /// How a hook has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum HookResult {
+pub(crate) enum HookResult {
     Done,
     /// The command failed, or the connection did.
     Failed {
@@ -44,7 +44,7 @@ pub enum HookResult {
 impl HookResult {
     /// Any HTTP response counts as a success, whatever its status.
     #[must_use]
-    pub fn of(event: &MachineEventKind) -> Self {
+    pub(crate) fn of(event: &MachineEventKind) -> Self {
         match event {
             MachineEventKind::ExecFinished { exit_code: 0, .. } => Self::Done,
             MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => Self::failed(

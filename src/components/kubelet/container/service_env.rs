@@ -21,7 +21,7 @@ pub struct ServiceEnvCache {
 }
 
 impl ServiceEnvCache {
-    pub fn variables(
+    pub(crate) fn variables(
         &mut self,
         services: &Informer,
         namespace: &str,

@@ -136,7 +136,7 @@ impl ContainerSlot {
 
     /// `spec.containers{web}`, as in events.
     #[must_use]
-    pub fn field_path(&self, pod: &Pod) -> String {
+    pub(crate) fn field_path(&self, pod: &Pod) -> String {
         let list = match self.role {
             Role::App => "containers",
             Role::Init | Role::Sidecar => "initContainers",
@@ -181,7 +181,7 @@ impl ContainerSlot {
 
     /// The exit code of the newest instance, if it has ended.
     #[must_use]
-    pub fn exit_code(&self, machine: &Machine) -> Option<i32> {
+    pub(crate) fn exit_code(&self, machine: &Machine) -> Option<i32> {
         machine.container(self.current?)?.exit.as_ref().map(|exit| exit.code)
     }
 

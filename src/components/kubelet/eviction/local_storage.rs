@@ -15,7 +15,7 @@ use crate::shared::PodNumber;
 
 /// Whether the Pod limits an emptyDir volume or the storage of a container.
 #[must_use]
-pub fn has_limits(spec: &PodSpec) -> bool {
+pub(crate) fn has_limits(spec: &PodSpec) -> bool {
     let mut empty_dirs =
         spec.volumes.iter().flatten().filter_map(|volume| volume.empty_dir.as_ref());
     let mut containers = spec.init_containers.iter().flatten().chain(&spec.containers);
@@ -25,7 +25,10 @@ pub fn has_limits(spec: &PodSpec) -> bool {
 
 /// Checks the size limits of emptyDir volumes, of the whole Pod and of each container.
 #[must_use]
-pub fn over_limit(worker: &PodWorker, machine: &Machine) -> Option<(PodNumber, Termination)> {
+pub(crate) fn over_limit(
+    worker: &PodWorker,
+    machine: &Machine,
+) -> Option<(PodNumber, Termination)> {
     if !worker.has_storage_limits || !is_evictable(worker) {
         return None;
     }

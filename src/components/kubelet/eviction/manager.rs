@@ -33,7 +33,7 @@ pub struct Pressure {
 
 /// Watches the resources of the node, and remembers for how long they have been scarce.
 #[derive(Clone, Debug, Default)]
-pub struct EvictionManager {
+pub(crate) struct EvictionManager {
     /// Since when a threshold has been met, by its index in the settings.
     met_since: SortedMap<usize, SimTime>,
     /// Those that had outlasted their grace period at the last check.
@@ -48,7 +48,7 @@ type MetThreshold = (Threshold, Observation);
 
 impl EvictionManager {
     /// Updates the pressure conditions, and returns the Pods to evict.
-    pub fn synchronize(
+    pub(crate) fn synchronize(
         &mut self,
         workers: &mut Workers,
         scope: &mut Scope<'_, '_>,
@@ -202,7 +202,7 @@ pub(super) fn over_limit_termination(message: &str) -> Termination {
     termination(message, HARD_GRACE, false)
 }
 
-pub fn evict(worker: &mut PodWorker, termination: Termination, scope: &mut Scope<'_, '_>) {
+pub(crate) fn evict(worker: &mut PodWorker, termination: Termination, scope: &mut Scope<'_, '_>) {
     let message = Arc::clone(&termination.message);
     scope.pod_event(&worker.pod, EventType::Warning, REASON, message);
     worker.kill_pod(termination, scope);

@@ -10,7 +10,7 @@ use crate::container::config::request_of;
 use crate::pod::worker::PodWorker;
 
 #[must_use]
-pub fn eviction_message(
+pub(crate) fn eviction_message(
     victim: &PodWorker,
     resource: Resource,
     met: &[(Threshold, Observation)],

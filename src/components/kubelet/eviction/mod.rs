@@ -16,7 +16,8 @@ pub mod message;
 pub mod ranking;
 pub mod threshold;
 
-pub use manager::{EvictionManager, Pressure};
+pub(crate) use manager::EvictionManager;
+pub use manager::Pressure;
 pub use threshold::{Amount, Observation, Resource, Signal, Threshold};
 
 /// The reason in the status of an evicted Pod, and of its Event.

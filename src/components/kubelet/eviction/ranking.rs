@@ -18,7 +18,7 @@ pub type Rank = (bool, Reverse<i32>, i64);
 
 /// Static and critical Pods are never evicted. One that is terminating can still be chosen.
 #[must_use]
-pub fn is_evictable(worker: &PodWorker) -> bool {
+pub(crate) fn is_evictable(worker: &PodWorker) -> bool {
     !worker.has_stopped() && !preemption::is_critical(worker)
 }
 

@@ -22,7 +22,7 @@ struct ImageRecord {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct ImageGc {
+pub(crate) struct ImageGc {
     records: SortedMap<Arc<str>, ImageRecord>,
     last_run_at: Option<SimTime>,
     has_failed: bool,
@@ -30,7 +30,7 @@ pub struct ImageGc {
 
 impl ImageGc {
     /// Collects garbage if the period has passed.
-    pub fn run_if_due(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn run_if_due(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         if self.last_run_at.is_some_and(|at| now.since(at) < PERIOD) {
             return;
@@ -123,7 +123,7 @@ pub(crate) fn with_collector(scope: &mut Scope<'_, '_>, act: fn(&mut ImageGc, &m
 }
 
 /// Removes every unused image that has reached `imageMinimumGCAge`. Source: `DeleteUnusedImages`.
-pub fn remove_unused(scope: &mut Scope<'_, '_>) {
+pub(crate) fn remove_unused(scope: &mut Scope<'_, '_>) {
     with_collector(scope, |collector, scope| {
         collector.update_records(scope.machine, scope.now());
         collector.free_space(u64::MAX, scope);

@@ -23,7 +23,7 @@ use crate::volume::manager::PodVolumes;
 
 /// Whether the image of a container is on the machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ImageState {
+pub(crate) enum ImageState {
     Present,
     Pulling,
     Failed,

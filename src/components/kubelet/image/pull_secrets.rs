@@ -34,7 +34,7 @@ const BASE64: GeneralPurpose =
 
 /// The credentials in the pull secrets of a Pod, then those of the node, and the names of missing
 /// secrets.
-pub fn credentials(
+pub(crate) fn credentials(
     number: PodNumber,
     pod: &Arc<Pod>,
     scope: &mut Scope<'_, '_>,
@@ -67,7 +67,7 @@ pub(crate) fn decoding_error(
 }
 
 /// Whether all pull secrets have been read. Begins to read the others.
-pub fn are_known(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> bool {
+pub(crate) fn are_known(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> bool {
     names(pod).all(|name| !matches!(lookup(number, pod, name, scope), Lookup::Unknown))
 }
 

@@ -34,7 +34,7 @@ impl Range {
 impl Ipam {
     /// Sets the Pod CIDR of the node, such as `10.244.1.0/24`. An invalid one leaves the node
     /// without addresses.
-    pub fn set_range(&mut self, cidr: &str) {
+    pub(crate) fn set_range(&mut self, cidr: &str) {
         let parsed = Range::parse(cidr);
         if parsed != self.range {
             self.range = parsed;
@@ -43,7 +43,7 @@ impl Ipam {
     }
 
     #[must_use]
-    pub fn has_range(&self) -> bool {
+    pub(crate) fn has_range(&self) -> bool {
         self.range.is_some()
     }
 
@@ -51,7 +51,7 @@ impl Ipam {
     ///
     /// # Errors
     /// The message of the network plugin if all are taken.
-    pub fn allocate(&mut self, plugin: &str) -> Result<IpAddr, String> {
+    pub(crate) fn allocate(&mut self, plugin: &str) -> Result<IpAddr, String> {
         let Some(Range { first, size }) = self.range else {
             return Err("plugin type=\"flannel\" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory".into());
         };

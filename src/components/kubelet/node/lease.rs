@@ -23,7 +23,7 @@ pub(crate) const RETRY: u64 = 1;
 
 /// Renews the Lease of the node, with at most one request under way.
 #[derive(Clone, Debug, Default)]
-pub struct NodeLease {
+pub(crate) struct NodeLease {
     latest: Option<Arc<Lease>>,
     /// Also while the next attempt waits for its back-off.
     is_request_pending: bool,
@@ -33,7 +33,7 @@ pub struct NodeLease {
 
 impl NodeLease {
     /// Begins to renew at a random moment.
-    pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn start(&mut self, scope: &mut Scope<'_, '_>) {
         let first = scope.ctx.random.between(SimDuration::ZERO, CREATE_RETRY);
         scope.ctx.timer(first, Timer::new(purpose::LEASE, 0));
     }
@@ -45,7 +45,7 @@ impl NodeLease {
         scope.ctx.random.jitter(period, 4)
     }
 
-    pub fn on_timer(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_timer(&mut self, scope: &mut Scope<'_, '_>) {
         scope.ctx.cause = CauseId::NONE;
         let wait = Self::period(scope);
         scope.ctx.timer(wait, Timer::new(purpose::LEASE, 0));
@@ -103,7 +103,7 @@ impl NodeLease {
         lease
     }
 
-    pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         self.is_request_pending = false;
         let back_off = self.back_off.take();
         match outcome {

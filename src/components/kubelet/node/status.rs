@@ -40,7 +40,7 @@ const CORRECTION: u64 = 2;
 
 /// Registers the Node and reports its status.
 #[derive(Clone, Debug, Default)]
-pub struct NodeStatusReporter {
+pub(crate) struct NodeStatusReporter {
     is_registered: bool,
     is_request_pending: bool,
     /// What was sent last; only its status counts.
@@ -68,11 +68,11 @@ pub struct NodePreset {
 }
 
 impl NodeStatusReporter {
-    pub fn set_preset(&mut self, preset: NodePreset) {
+    pub(crate) fn set_preset(&mut self, preset: NodePreset) {
         self.preset = Some(Box::new(preset));
     }
 
-    pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn start(&mut self, scope: &mut Scope<'_, '_>) {
         write_start_events(scope);
         self.register(scope);
 
@@ -103,7 +103,7 @@ impl NodeStatusReporter {
         self.is_request_pending = true;
     }
 
-    pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         self.is_request_pending = false;
         match outcome {
             Ok(response) => {
@@ -147,7 +147,7 @@ impl NodeStatusReporter {
 
     /// `number` is 0 for the regular report, 1 for another attempt to register, and 2 for the
     /// correction of a status that somebody else has changed, or whose report has failed.
-    pub fn on_timer(&mut self, number: u64, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_timer(&mut self, number: u64, scope: &mut Scope<'_, '_>) {
         if number == CORRECTION {
             self.is_correction_pending = false;
             if let Some(node) = scope.node().filter(|node| self.is_overwritten(node)) {
@@ -170,7 +170,7 @@ impl NodeStatusReporter {
         }
     }
 
-    pub fn set_volumes_in_use(
+    pub(crate) fn set_volumes_in_use(
         &mut self,
         devices: impl Iterator<Item = String>,
         scope: &mut Scope<'_, '_>,
@@ -181,7 +181,7 @@ impl NodeStatusReporter {
     }
 
     /// Reports the status if the number of images has changed.
-    pub fn report_image_changes(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn report_image_changes(&mut self, scope: &mut Scope<'_, '_>) {
         let images = scope.machine.images().count();
         if images != self.images {
             self.images = images;
@@ -190,7 +190,7 @@ impl NodeStatusReporter {
     }
 
     /// Reports the status if it has changed, or if the last report is too old.
-    pub fn report(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn report(&mut self, scope: &mut Scope<'_, '_>) {
         if self.is_request_pending || !self.is_registered {
             return;
         }
@@ -373,7 +373,7 @@ impl NodeStatusReporter {
         since.unwrap_or_else(|| time::time(scope.ctx.now))
     }
 
-    pub fn on_node(&mut self, node: Option<&Arc<Node>>, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_node(&mut self, node: Option<&Arc<Node>>, scope: &mut Scope<'_, '_>) {
         let Some(node) = node else {
             // A running kubelet does not create its Node again.
             self.reported = None;

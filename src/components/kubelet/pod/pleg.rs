@@ -24,7 +24,7 @@ pub struct Pleg {
 }
 
 impl Pleg {
-    pub fn set_phase(&mut self, phase: SimDuration) {
+    pub(crate) fn set_phase(&mut self, phase: SimDuration) {
         self.phase = phase;
     }
 
@@ -42,7 +42,7 @@ impl Pleg {
     }
 
     /// The Pods that have changed, each with the cause.
-    pub fn relist(&mut self) -> BTreeMap<PodNumber, CauseId> {
+    pub(crate) fn relist(&mut self) -> BTreeMap<PodNumber, CauseId> {
         self.due_at = None;
         std::mem::take(&mut self.changed)
     }

@@ -12,7 +12,7 @@ use crate::pod::worker::PodWorker;
 use crate::shared::Scope;
 
 /// Adopts the sandboxes and containers of a Pod. Returns whether there were any.
-pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool {
+pub(crate) fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool {
     let uid = worker.pod.metadata.uid();
     let mut sandboxes: Vec<_> = scope
         .machine

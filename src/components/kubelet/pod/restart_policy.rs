@@ -42,13 +42,13 @@ fn matches(codes: &ContainerRestartRuleOnExitCodes, exit_code: i32) -> bool {
 
 /// Whether `exit_code` of `container` restarts all containers of the Pod.
 #[must_use]
-pub fn should_restart_all(pod: &Pod, container: &Container, exit_code: i32) -> bool {
+pub(crate) fn should_restart_all(pod: &Pod, container: &Container, exit_code: i32) -> bool {
     !pod.metadata.is_terminating() && action(container, exit_code) == Some(RESTART_ALL)
 }
 
 /// Whether a container has a rule with the action `RestartAllContainers`.
 #[must_use]
-pub fn may_restart_all(container: &Container) -> bool {
+pub(crate) fn may_restart_all(container: &Container) -> bool {
     container.restart_policy_rules.iter().flatten().any(|rule| rule.action == RESTART_ALL)
 }
 
@@ -60,6 +60,6 @@ pub fn policy<'a>(pod: &'a Pod, container: &'a Container) -> &'a str {
 
 /// Whether a failed init container is restarted. For init containers `Always` means `OnFailure`.
 #[must_use]
-pub fn should_restart_init(pod: &Pod, container: &Container, exit_code: i32) -> bool {
+pub(crate) fn should_restart_init(pod: &Pod, container: &Container, exit_code: i32) -> bool {
     exit_code != 0 && should_restart(pod, container, exit_code)
 }

@@ -21,7 +21,7 @@ use crate::shared::{Requester, Scope};
 
 impl PodWorker {
     /// Starts the next container of this sync, or ends the sync.
-    pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
         while let Some(slot) = self.to_start.pop_front() {
             // A container in back-off does not hold up the others of this sync.
             if let Some(remaining) = self.launcher(slot).back_off(scope) {
@@ -39,7 +39,7 @@ impl PodWorker {
     }
 
     /// Starts a container. Returns whether the worker is busy with it.
-    pub fn begin_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> bool {
+    pub(crate) fn begin_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> bool {
         if !pull_secrets::are_known(self.number, &self.pod, scope) {
             self.activity = Activity::Container(slot, Step::ReadingPullSecrets);
             return true;
@@ -60,7 +60,7 @@ impl PodWorker {
     }
 
     /// Pulls the next image of a container if necessary.
-    pub fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
+    pub(crate) fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
         self.share_pull_back_off(slot, scope.now());
         match self.puller(slot).ensure(scope) {
             Pull::NotNeeded => ImageState::Present,
@@ -96,7 +96,7 @@ impl PodWorker {
     }
 
     /// A pull has ended. The worker may have moved on since it began it.
-    pub fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
         let Activity::Container(slot, Step::Pulling(awaited)) = self.activity else { return };
 
         match event {
@@ -123,13 +123,13 @@ impl PodWorker {
     }
 
     /// Waits for the time that creating takes. `create_container` follows.
-    pub fn begin_create(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn begin_create(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Container(slot, Step::Creating);
         let takes = scope.shared.config.delays.create;
         self.timers().start_step_after(takes, scope);
     }
 
-    pub fn create_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn create_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         let Some(sandbox) = self.sandbox else {
             self.container_failed(scope);
             return;
@@ -172,7 +172,12 @@ impl PodWorker {
     }
 
     /// Starts a container that was created, then its probes and its postStart hook.
-    pub fn start_process(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn start_process(
+        &mut self,
+        slot: usize,
+        id: ContainerId,
+        scope: &mut Scope<'_, '_>,
+    ) {
         if let Err(failure) = self.launcher(slot).start(id, scope) {
             return self.start_failed(slot, failure, scope);
         }
@@ -228,7 +233,7 @@ impl PodWorker {
     }
 
     /// A postStart or preStop hook has ended.
-    pub fn on_hook(
+    pub(crate) fn on_hook(
         &mut self,
         slot: usize,
         run: HookRun,
@@ -251,13 +256,18 @@ impl PodWorker {
     }
 
     /// The container runs, and its postStart hook, if any, has succeeded.
-    pub fn post_start_done(&mut self, _slot: usize, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn post_start_done(&mut self, _slot: usize, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Idle;
         self.start_next(scope);
     }
 
     /// Stops the container after a failed postStart hook. It is restarted if its policy says so.
-    pub fn post_start_failed(&mut self, slot: usize, message: String, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn post_start_failed(
+        &mut self,
+        slot: usize,
+        message: String,
+        scope: &mut Scope<'_, '_>,
+    ) {
         scope.container_event(
             &self.pod,
             &self.slots[slot],
@@ -286,7 +296,7 @@ impl PodWorker {
     }
 
     /// Continues with the next container after one could not be started.
-    pub fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Idle;
         self.start_next(scope);
     }

@@ -26,7 +26,7 @@ const NETWORK_RETRY: SimDuration = SimDuration::from_secs(1);
 
 impl PodWorker {
     /// Begins a sync: reports the status, then goes on to volumes, sandbox and containers.
-    pub fn sync_pod(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn sync_pod(&mut self, scope: &mut Scope<'_, '_>) {
         self.sync_at = None;
         self.retry_after = None;
         scope.ctx.cause = self.cause;
@@ -99,7 +99,7 @@ impl PodWorker {
     }
 
     /// Mounts the missing volumes. Continues at once if there are none.
-    pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
         self.volume_manager().refresh_if_pending(scope);
         if self.volume_manager().is_mounted() {
             return self.on_volumes_mounted(scope);
@@ -110,7 +110,7 @@ impl PodWorker {
     }
 
     /// Mounts the missing volumes that are not in back-off, and goes on when all are mounted.
-    pub fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
         match self.volume_manager().mount(scope) {
             MountProgress::Waiting => {}
             MountProgress::Mounted => {
@@ -125,7 +125,7 @@ impl PodWorker {
     }
 
     /// Retries failed mounts and refreshes files if that is due.
-    pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
         let is_waiting = self.stage == Stage::Sync
             && self.activity == Activity::Mounting
             && self.step_at.is_none();
@@ -136,7 +136,7 @@ impl PodWorker {
     }
 
     /// Creates the sandbox if necessary, and then starts the containers.
-    pub fn on_volumes_mounted(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_volumes_mounted(&mut self, scope: &mut Scope<'_, '_>) {
         if self.sandboxes().is_ready(scope.machine) {
             self.sync_containers(scope);
             return;
@@ -162,7 +162,7 @@ impl PodWorker {
         self.timers().start_step_after(takes, scope);
     }
 
-    pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         // `on_object` comes back here when the RuntimeClass has been read.
         let Some(handler) = runtime_class::handler(self.number, &self.pod, scope).transpose()
         else {
@@ -190,7 +190,7 @@ impl PodWorker {
     }
 
     /// Decides which containers to stop and which to start.
-    pub fn sync_containers(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn sync_containers(&mut self, scope: &mut Scope<'_, '_>) {
         for slot in &mut self.slots {
             slot.note_end_time(scope.machine);
         }
@@ -212,7 +212,7 @@ impl PodWorker {
     }
 
     /// Starts the containers that should run and do not.
-    pub fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
         self.restart_all(scope);
 
         // Every sync builds the configuration of the sandbox again, which needs the class.
@@ -293,7 +293,12 @@ impl PodWorker {
     }
 
     /// Ends an attempt of a probe that has timed out, or begins the next one.
-    pub fn on_probe_timer(&mut self, slot: usize, kind: ProbeKind, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_probe_timer(
+        &mut self,
+        slot: usize,
+        kind: ProbeKind,
+        scope: &mut Scope<'_, '_>,
+    ) {
         if slot < self.slots.len() {
             let verdict = self.prober(slot).check_timeout(kind, scope);
             self.on_probe_verdict(slot, verdict, scope);
@@ -326,7 +331,7 @@ impl PodWorker {
     }
 
     /// An object that the Pod refers to was read or has changed.
-    pub fn on_object(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_object(&mut self, scope: &mut Scope<'_, '_>) {
         match (self.stage, self.activity.clone()) {
             (Stage::Sync, Activity::Mounting) if self.step_at.is_none() => self.try_mount(scope),
             (Stage::Sync, Activity::Sandbox) if self.step_at.is_none() => self.make_sandbox(scope),
@@ -346,12 +351,12 @@ impl PodWorker {
 
     /// Whether the Pod is waiting for a change of the Node.
     #[must_use]
-    pub fn waits_for_node(&self) -> bool {
+    pub(crate) fn waits_for_node(&self) -> bool {
         let is_unmirrored = matches!(self.source, Source::File { mirror: None, .. });
         self.stage == Stage::Sync && (self.activity == Activity::Mounting || is_unmirrored)
     }
 
-    pub fn node_changed(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn node_changed(&mut self, scope: &mut Scope<'_, '_>) {
         if self.activity == Activity::Mounting && self.step_at.is_none() {
             self.try_mount(scope);
         }

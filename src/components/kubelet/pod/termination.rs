@@ -22,7 +22,7 @@ use crate::status::manager::SYNC_PERIOD;
 
 impl PodWorker {
     /// Ends a Pod that nobody deleted: an eviction, a deadline, a rejection.
-    pub fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
         // The first reason to end a Pod stands.
         if self.stage != Stage::Sync || self.termination.is_some() {
             return;
@@ -39,7 +39,7 @@ impl PodWorker {
     }
 
     /// Marks the Pod as failed, and stops the containers that an earlier kubelet has started.
-    pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
         scope.pod_event(
             &self.pod,
             EventType::Warning,
@@ -101,7 +101,7 @@ impl PodWorker {
     }
 
     /// Stops the running containers. As soon as all have ended, tears the sandbox down.
-    pub fn sync_terminating(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn sync_terminating(&mut self, scope: &mut Scope<'_, '_>) {
         // Liveness and startup probes would only restart what is being stopped.
         for slot in &mut self.slots {
             slot.probes.retain(|worker| worker.kind == ProbeKind::Readiness);
@@ -137,7 +137,7 @@ impl PodWorker {
     }
 
     /// Retries later if the network plugin fails.
-    pub fn tear_down_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn tear_down_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         self.step_at = None;
         if let Some(message) = self.sandboxes().teardown_error(scope) {
             scope.pod_event(&self.pod, EventType::Warning, "FailedKillPod", message);
@@ -152,7 +152,7 @@ impl PodWorker {
     }
 
     /// Reports the final status, unmounts the volumes, and deletes the Pod from the API.
-    pub fn sync_terminated(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn sync_terminated(&mut self, scope: &mut Scope<'_, '_>) {
         for slot in &mut self.slots {
             slot.probes.clear();
         }
@@ -192,21 +192,21 @@ impl PodWorker {
         }
     }
 
-    pub fn unmount_and_delete(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn unmount_and_delete(&mut self, scope: &mut Scope<'_, '_>) {
         self.step_at = None;
         self.volume_manager().unmount(scope);
         self.delete_when_reported(scope);
     }
 
     /// Deletes a terminated Pod from the API as soon as the API server has its final status.
-    pub fn delete_when_reported(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn delete_when_reported(&mut self, scope: &mut Scope<'_, '_>) {
         if self.stage == Stage::Terminated && self.volumes.mounted.is_empty() {
             self.status_manager().delete_if_reported(scope);
         }
     }
 
     /// The deletion may have been waiting for this write.
-    pub fn on_status_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_status_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         self.status_manager().on_outcome(outcome, scope);
         if outcome.is_ok() {
             self.delete_when_reported(scope);
@@ -214,14 +214,14 @@ impl PodWorker {
     }
 
     /// A deletion that has failed is tried again by a later sync.
-    pub fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         if self.status_manager().on_delete_outcome(outcome) {
             self.timers().sync_after(SYNC_PERIOD, scope);
         }
     }
 
     /// A container has exited. Goes on with whatever was waiting for that.
-    pub fn on_exit(&mut self, id: ContainerId, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_exit(&mut self, id: ContainerId, scope: &mut Scope<'_, '_>) {
         // The exit of an earlier instance changes nothing.
         let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else {
             return;
@@ -264,7 +264,7 @@ impl PodWorker {
     }
 
     /// Stops the containers of a Pod that does not exist in the API any more.
-    pub fn on_deleted_from_api(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_deleted_from_api(&mut self, scope: &mut Scope<'_, '_>) {
         self.is_gone = true;
         if self.stage == Stage::Sync {
             scope.ctx.record_detail(self.path(), CauseDetail::PodGone);
@@ -275,12 +275,12 @@ impl PodWorker {
 
     /// Whether nothing is left to do for this Pod.
     #[must_use]
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         self.is_gone && self.stage == Stage::Terminated && self.volumes.mounted.is_empty()
     }
 
     /// Removes everything that is left of the Pod on the machine.
-    pub fn forget(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn forget(&mut self, scope: &mut Scope<'_, '_>) {
         self.sandboxes().remove_all(scope);
         for id in self.slots.iter().flat_map(|slot| [slot.current, slot.last]).flatten() {
             scope.shared.owners.containers.remove(&id);

@@ -18,7 +18,7 @@ use crate::shared::Scope;
 
 impl PodWorker {
     /// The Pod has changed in the API.
-    pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
         let pod = self.resizer().keep_allocated(ephemeral::merged(pod), scope);
         let was_terminating = self.pod.metadata.is_terminating();
         let grace_before = self.pod.metadata.common().deletion_grace_period_seconds;

@@ -200,7 +200,7 @@ impl PodWorker {
     /// Whether the API server has been told that the Pod has ended. Then its resources are free,
     /// even if it is still being cleaned up. Source: `filterOutInactivePods`.
     #[must_use]
-    pub fn has_released_resources(&self) -> bool {
+    pub(crate) fn has_released_resources(&self) -> bool {
         // The status is final only if `final_phase` is set, which is cheaper to read.
         let reported = || PodPhase::parse(self.report.status.phase());
         self.stage == Stage::Terminated
@@ -220,7 +220,7 @@ impl PodWorker {
 
     /// `pods/default/web/app`, as in the trace.
     #[must_use]
-    pub fn container_path(&self, slot: usize) -> TracePath<'_> {
+    pub(crate) fn container_path(&self, slot: usize) -> TracePath<'_> {
         self.slots[slot].trace_path(&self.pod)
     }
 
@@ -230,7 +230,7 @@ impl PodWorker {
     }
 
     #[must_use]
-    pub fn has_running(&self, machine: &Machine) -> bool {
+    pub(crate) fn has_running(&self, machine: &Machine) -> bool {
         self.slots.iter().any(|slot| slot.is_running(machine))
     }
 
@@ -257,7 +257,7 @@ impl PodWorker {
     }
 
     /// Ends a sync, and schedules the next one if necessary.
-    pub fn finish_sync(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn finish_sync(&mut self, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Idle;
         self.to_start.clear();
         // Its termination may have been waiting for a postStart hook.
@@ -274,7 +274,7 @@ impl PodWorker {
     }
 
     /// Takes the steps whose delay is skipped. They have no timer.
-    pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
         let is_skipped = scope.ctx.tuning().start_step.is_skipped();
         while is_skipped && take_if_due(&mut self.step_at, scope.now()) {
             self.step_done(scope);
@@ -282,7 +282,7 @@ impl PodWorker {
     }
 
     /// Does everything that is due.
-    pub fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
 
         if take_if_due(&mut self.report.retry_at, now) {
@@ -325,7 +325,7 @@ impl PodWorker {
     }
 
     /// Computes the status, and sends it if it has changed.
-    pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn publish(&mut self, scope: &mut Scope<'_, '_>) {
         if first_status::hold_back(self, scope) {
             return;
         }

@@ -99,7 +99,7 @@ impl ProbeWorker {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ProbeResult {
+pub(crate) enum ProbeResult {
     Success,
     /// Success with a warning, which becomes an event.
     Warning(String),
@@ -116,7 +116,7 @@ fn timer_number(pod: u64, slot: usize, kind: ProbeKind) -> u64 {
 
 /// The inverse of [`timer_number`].
 #[must_use]
-pub fn parse_timer_number(number: u64) -> Option<(u64, usize, ProbeKind)> {
+pub(crate) fn parse_timer_number(number: u64) -> Option<(u64, usize, ProbeKind)> {
     let kind = *ProbeKind::ALL.get((number & 3) as usize)?;
     Some((number >> 16, (number >> 2 & 0x3fff) as usize, kind))
 }

@@ -64,7 +64,7 @@ impl Room {
     const NAMES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
 
     /// What the node has left beside `workers`.
-    pub fn beside<'a>(
+    pub(crate) fn beside<'a>(
         workers: impl Iterator<Item = &'a PodWorker>,
         allocatable: &BTreeMap<String, String>,
     ) -> Self {
@@ -76,7 +76,7 @@ impl Room {
         room
     }
 
-    pub fn take(&mut self, requests: &Resources) {
+    pub(crate) fn take(&mut self, requests: &Resources) {
         for (free, amount) in self.0.iter_mut().zip(Self::amounts(requests)) {
             *free = free.saturating_sub(amount);
         }
@@ -135,7 +135,7 @@ fn screen(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
 }
 
 /// Whether the node can take a Pod in addition to `others`.
-pub fn admit<'a>(
+pub(crate) fn admit<'a>(
     worker: &PodWorker,
     others: impl Iterator<Item = &'a PodWorker> + Clone,
     scope: &Scope<'_, '_>,

@@ -87,7 +87,7 @@ impl CpuManager {
     }
 
     /// Takes over the assignments in the state file, and writes it anew.
-    pub fn start(&mut self, machine: &mut Machine) {
+    pub(crate) fn start(&mut self, machine: &mut Machine) {
         self.all = cpu_count(machine);
         // `check_state` has refused a file that cannot be read.
         if let Ok(Some(state)) = State::read(machine) {
@@ -107,7 +107,7 @@ impl CpuManager {
     ///
     /// # Errors
     /// The message of the kubelet if too few are free.
-    pub fn allocate(&mut self, pod: &Pod, machine: &mut Machine) -> Result<(), String> {
+    pub(crate) fn allocate(&mut self, pod: &Pod, machine: &mut Machine) -> Result<(), String> {
         let Some(reserved) = self.reserved else { return Ok(()) };
 
         let uid: Arc<str> = pod.metadata.uid().into();
@@ -164,7 +164,7 @@ impl CpuManager {
 
     /// Empty if the container uses the shared CPUs.
     #[must_use]
-    pub fn exclusive_cpus_of(&self, uid: &str, container: &str) -> Vec<u32> {
+    pub(crate) fn exclusive_cpus_of(&self, uid: &str, container: &str) -> Vec<u32> {
         let found =
             self.entries.iter().find(|((owner, name), _)| **owner == *uid && **name == *container);
         found.map(|(_, cpus)| cpus.clone()).unwrap_or_default()

@@ -20,7 +20,7 @@ pub(crate) const CONDITION_MESSAGE: &str =
 
 /// Static Pods and Pods with a system priority. Source: `IsCriticalPod`.
 #[must_use]
-pub fn is_critical(worker: &PodWorker) -> bool {
+pub(crate) fn is_critical(worker: &PodWorker) -> bool {
     matches!(worker.source, Source::File { .. }) || worker.pod.priority() >= SYSTEM_CRITICAL
 }
 
@@ -118,7 +118,7 @@ pub(crate) fn choose(
     Ok(groups.concat().iter().map(|worker| worker.number).collect())
 }
 
-pub fn preempt(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
+pub(crate) fn preempt(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     scope.pod_event(&worker.pod, EventType::Warning, REASON, MESSAGE);
     let reason = REASON.into();
     let message = MESSAGE.into();

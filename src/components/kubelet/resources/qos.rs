@@ -13,7 +13,7 @@ use crate::container::ephemeral;
 const NODE_CRITICAL: &str = "system-node-critical";
 /// The lowest priority of a critical Pod. Source: `pkg/apis/scheduling/types.go`,
 /// `SystemCriticalPriority`.
-pub const SYSTEM_CRITICAL: i32 = 2_000_000_000;
+pub(crate) const SYSTEM_CRITICAL: i32 = 2_000_000_000;
 
 fn memory_request(container: &Container) -> u64 {
     request_of(container.resources.as_ref(), "memory").map_or(0, Quantity::value).max(0) as u64
@@ -33,7 +33,7 @@ fn share_of_pod(pod: &Pod) -> u64 {
 
 /// The `oom_score_adj` of a container.
 #[must_use]
-pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 {
+pub(crate) fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 {
     match qos_class(&pod.spec) {
         _ if pod.spec.priority_class_name.as_deref() == Some(NODE_CRITICAL) => -997,
         QosClass::Guaranteed => -997,

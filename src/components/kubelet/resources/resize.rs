@@ -26,7 +26,7 @@ use crate::shared::{PodNumber, Scope};
 use crate::status::conditions::ConditionValue;
 use crate::trace_path::TracePath;
 
-pub const CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgress"];
+pub(crate) const CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgress"];
 
 /// The state of an in-place resize.
 #[derive(Clone, Debug, Default)]
@@ -118,7 +118,7 @@ impl ContainerSlot {
 
     /// Whether it must be restarted to apply the allocated resources.
     #[must_use]
-    pub fn resizes_by_restart(&self, spec: &Container) -> bool {
+    pub(crate) fn resizes_by_restart(&self, spec: &Container) -> bool {
         let Some(actual_resources) = self.actual_resources.as_deref() else { return false };
         let mut policies = spec.resize_policy.iter().flatten();
         policies.any(|policy| {

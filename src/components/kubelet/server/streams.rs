@@ -86,7 +86,7 @@ struct FollowedLog {
 impl Streams {
     /// Takes the output since the last call, in order. A chunk with an exit code, or an error, is
     /// the last one of its stream.
-    pub fn take(&mut self) -> Vec<(StreamId, Result<StreamChunk, String>)> {
+    pub(crate) fn take(&mut self) -> Vec<(StreamId, Result<StreamChunk, String>)> {
         let output = std::mem::take(&mut self.output);
         output
             .into_iter()
@@ -108,7 +108,7 @@ impl Streams {
     }
 
     /// A command has written something, or has ended.
-    pub fn on_exec(&mut self, stream: StreamId, event: &MachineEventKind) {
+    pub(crate) fn on_exec(&mut self, stream: StreamId, event: &MachineEventKind) {
         let piece = match event {
             MachineEventKind::ExecOutput { stream: LogStream::Stdout, bytes, .. } => {
                 OutputPiece { stdout: bytes.to_vec(), ..OutputPiece::default() }
@@ -242,7 +242,7 @@ fn waiting_reason<'a>(worker: &'a PodWorker, name: &str) -> Option<&'a str> {
 /// # Errors
 /// The message of the kubelet, such as `container "c" in pod "p" is waiting to start:
 /// ContainerCreating`.
-pub fn logs(
+pub(crate) fn logs(
     worker: &PodWorker,
     options: &LogOptions,
     machine: &Machine,
@@ -312,7 +312,7 @@ pub fn follow(
 
 /// Sends the new lines of a followed log, and ends the stream if the container has ended or the
 /// limit is reached.
-pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
+pub(crate) fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
     let Some(follow) = scope.shared.streams.followed_logs.get_mut(&stream) else { return };
     let machine = &*scope.machine;
     let mut stdout = String::new();
@@ -350,7 +350,7 @@ pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
 ///
 /// # Errors
 /// The message of the kubelet if it does not run.
-pub fn exec_target(
+pub(crate) fn exec_target(
     worker: &PodWorker,
     options: &ExecOptions,
     machine: &Machine,
@@ -374,7 +374,7 @@ pub fn exec_target(
 ///
 /// # Errors
 /// The message of the kubelet if the command cannot be started.
-pub fn exec(
+pub(crate) fn exec(
     worker: &PodWorker,
     stream: StreamId,
     options: &ExecOptions,
@@ -399,7 +399,7 @@ pub fn exec(
 ///
 /// # Errors
 /// The message of the kubelet if the container does not run.
-pub fn attach(
+pub(crate) fn attach(
     worker: &PodWorker,
     stream: StreamId,
     options: &ExecOptions,
@@ -442,7 +442,7 @@ pub fn attach(
     Ok(())
 }
 
-pub fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, '_>) {
+pub(crate) fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, '_>) {
     if *input == StreamInput::Closed {
         scope.shared.streams.followed_logs.remove(&stream);
     }

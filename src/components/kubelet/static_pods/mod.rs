@@ -19,7 +19,7 @@ use crate::shared::{Call, PodNumber, Scope};
 use crate::trace_path::TracePath;
 
 /// Annotations of static Pods and their mirrors. Source: `pkg/kubelet/types/constants.go`.
-pub const MIRROR_ANNOTATION: &str = well_known::MIRROR_POD_ANNOTATION;
+pub(crate) const MIRROR_ANNOTATION: &str = well_known::MIRROR_POD_ANNOTATION;
 const HASH_ANNOTATION: &str = "kubernetes.io/config.hash";
 const SEEN_ANNOTATION: &str = "kubernetes.io/config.seen";
 const SOURCE_ANNOTATION: &str = "kubernetes.io/config.source";
@@ -29,7 +29,7 @@ const RETRY: SimDuration = SimDuration::from_secs(10);
 
 /// The Pod of a manifest as it runs: with the name of the node as a suffix, and a hash as its UID.
 #[must_use]
-pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
+pub(crate) fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     from_file("", manifest, scope)
 }
 
@@ -107,7 +107,7 @@ fn is_static_uid(uid: &str) -> bool {
     uid.len() == 32 && uid.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
-pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
+pub(crate) fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
     let mut mirror = Pod::clone(pod);
     // The API server gives the mirror a UID of its own. The annotation ties it to this manifest.
     mirror.metadata.make_mut().uid = None;
@@ -137,7 +137,7 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
 }
 
 #[must_use]
-pub fn is_mirror(pod: &Pod) -> bool {
+pub(crate) fn is_mirror(pod: &Pod) -> bool {
     pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
 }
 
@@ -146,7 +146,11 @@ pub(crate) fn is_static(pod: &Pod) -> bool {
 }
 
 /// If a user deletes the mirror Pod, the kubelet creates it again.
-pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut Scope<'_, '_>) {
+pub(crate) fn on_mirror(
+    worker: &mut PodWorker,
+    mirror: Option<Arc<Pod>>,
+    scope: &mut Scope<'_, '_>,
+) {
     let hash = worker.pod.metadata.annotation(HASH_ANNOTATION);
     // The mirror of an earlier manifest has to go before a new one can be created.
     if let Some(outdated) =
@@ -173,7 +177,7 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
     }
 }
 
-pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+pub(crate) fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
     if outcome.is_err()
         && let Source::File { mirror: None, .. } = worker.source
     {
@@ -183,7 +187,7 @@ pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'
 }
 
 /// Stops the Pod. Its mirror Pod stays until the containers have ended. Source: `HandlePodCleanups`.
-pub fn on_manifest_removed(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
+pub(crate) fn on_manifest_removed(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     worker.on_deleted_from_api(scope);
 }
 

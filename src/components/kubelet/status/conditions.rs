@@ -19,10 +19,10 @@ const DISRUPTION_TARGET: &str = "DisruptionTarget";
 const ALL_RESTARTING: &str = "AllContainersRestarting";
 
 /// Status, reason and message of a condition.
-pub type ConditionValue = (bool, &'static str, String);
+pub(crate) type ConditionValue = (bool, &'static str, String);
 
 /// The standard conditions of a Pod. All others go into `extras`.
-pub fn pod_conditions(
+pub(crate) fn pod_conditions(
     worker: &PodWorker,
     phase: PodPhase,
     extras: &mut Extras,

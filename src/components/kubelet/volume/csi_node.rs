@@ -24,14 +24,14 @@ const RETRY: SimDuration = SimDuration::from_secs(1);
 const NODE_IDS: &str = "csi.volume.kubernetes.io/nodeid";
 
 #[derive(Clone, Debug, Default)]
-pub struct CsiNodeReporter {
+pub(crate) struct CsiNodeReporter {
     plugins: SortedSet<ContainerId>,
     exists: bool,
 }
 
 impl CsiNodeReporter {
     /// Registers the node plugins among `started`, and unregisters those that have exited.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         started: impl Iterator<Item = ContainerId>,
         scope: &mut Scope<'_, '_>,
@@ -46,7 +46,7 @@ impl CsiNodeReporter {
         }
     }
 
-    pub fn report(&self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn report(&self, scope: &mut Scope<'_, '_>) {
         let Some(node) = scope.node().cloned() else { return retry(scope) };
         let zone = node.metadata.label(ZONE_LABEL);
         let mut drivers: Vec<_> = self
@@ -74,7 +74,7 @@ impl CsiNodeReporter {
         scope.shared.calls.insert(scope.ctx.send(write), Call::CsiNode);
     }
 
-    pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         // After `AlreadyExists` the next attempt is a patch, and after `NotFound` a create.
         self.exists = !outcome.as_ref().is_err_and(|status| status.is(Reason::NotFound));
         if outcome.is_err() {

@@ -121,13 +121,13 @@ pub struct AccessLogEntry<'a> {
 impl AccessLogEntry<'_> {
     /// `-` if unknown.
     #[must_use]
-    pub fn client_ip(&self) -> String {
+    pub(crate) fn client_ip(&self) -> String {
         self.request.from.map_or_else(|| "-".to_owned(), |ip: IpAddr| ip.to_string())
     }
 
     /// The combined log format, with empty referrer and user agent.
     #[must_use]
-    pub fn combined_log_line(&self) -> String {
+    pub(crate) fn combined_log_line(&self) -> String {
         let at =
             podlab_model::time::time(self.at).0.strftime("%d/%b/%Y:%H:%M:%S +0000").to_string();
         let HttpRequest { method, path, .. } = self.request;

@@ -100,7 +100,7 @@ impl Kubernetes {
 
     /// The domain of Services.
     #[must_use]
-    pub fn domain(&self) -> &str {
+    pub(crate) fn domain(&self) -> &str {
         let domain = self
             .zones
             .iter()

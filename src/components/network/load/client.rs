@@ -182,11 +182,6 @@ impl Load {
         self.connections.get_mut(self.in_flight.get(&number)?.connection?)
     }
 
-    /// The established connections of the pool.
-    pub fn connections(&self) -> impl Iterator<Item = Connection> {
-        self.connections.iter().flatten().copied()
-    }
-
     /// The cached DNS result, unless it has expired.
     #[must_use]
     pub fn cached_address(&self, now: SimTime) -> Option<IpAddr> {

@@ -35,7 +35,7 @@ impl Latency {
 
     /// The upper bound of the bucket that contains the percentile.
     #[must_use]
-    pub fn percentile(&self, percent: u64) -> Option<SimDuration> {
+    pub(crate) fn percentile(&self, percent: u64) -> Option<SimDuration> {
         let wanted = (self.count * percent).div_ceil(100);
         let mut seen = 0;
         let found = self.buckets.iter().find(|(_, count)| {

@@ -50,7 +50,7 @@ impl Outcome {
 
     /// Whether an HTTP response arrived.
     #[must_use]
-    pub fn is_response(self) -> bool {
+    pub(crate) fn is_response(self) -> bool {
         matches!(self, Self::Ok | Self::Wrong)
     }
 }

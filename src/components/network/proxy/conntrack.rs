@@ -14,7 +14,7 @@ pub const TCP_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 /// Source: `net/netfilter/nf_conntrack_proto_udp.c`.
 pub const UDP_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 /// For UDP flows that have seen replies. Source: the same file, `UDP_CT_REPLIED`.
-pub const UDP_STREAM_TIMEOUT: SimDuration = SimDuration::from_secs(120);
+pub(crate) const UDP_STREAM_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 /// The rate limit of "table full" messages. Source: `net_ratelimit`, `net.core.message_cost`.
 const LOG_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const LOG_ENTRIES_MAX: usize = 32;

@@ -33,12 +33,12 @@ pub struct RuleSetSize {
 impl RuleSetSize {
     /// Services with one port and the same number of endpoints each.
     #[must_use]
-    pub const fn uniform(services: u64, endpoints: u64) -> Self {
+    pub(crate) const fn uniform(services: u64, endpoints: u64) -> Self {
         Self { ports: services, frontends: services, endpoints: services * endpoints }
     }
 
     #[must_use]
-    pub fn for_service(service: Option<&Service>, endpoints: &Endpoints) -> Self {
+    pub(crate) fn for_service(service: Option<&Service>, endpoints: &Endpoints) -> Self {
         let spec = service.and_then(|service| service.spec.as_ref());
         let Some(spec) =
             spec.filter(|spec| spec.cluster_ip.as_deref().is_some_and(|ip| ip != "None"))
@@ -62,7 +62,7 @@ impl RuleSetSize {
     /// Source: what `pkg/proxy/{iptables,ipvs,nftables}/proxier.go` write for a port and for an
     /// endpoint.
     #[must_use]
-    pub const fn rule_count(self, mode: Mode) -> u64 {
+    pub(crate) const fn rule_count(self, mode: Mode) -> u64 {
         match mode {
             Mode::Iptables => self.frontends + self.ports + 3 * self.endpoints,
             Mode::Ipvs => self.frontends + self.endpoints,
@@ -90,7 +90,7 @@ impl SubAssign for RuleSetSize {
 impl Mode {
     /// The cost of the rule set `all`, when a Service with so many `endpoints` changes.
     #[must_use]
-    pub const fn cost(self, all: RuleSetSize, endpoints: u64) -> Cost {
+    pub(crate) const fn cost(self, all: RuleSetSize, endpoints: u64) -> Cost {
         Cost {
             method: self.as_str(),
             rule_count: all.rule_count(self),
@@ -101,7 +101,7 @@ impl Mode {
 
     /// The time to program `changed` on a node whose whole rule set is `all`.
     #[must_use]
-    pub const fn sync_time(self, all: RuleSetSize, changed: RuleSetSize) -> SimDuration {
+    pub(crate) const fn sync_time(self, all: RuleSetSize, changed: RuleSetSize) -> SimDuration {
         let nanos = match self {
             Self::Iptables => all.rule_count(self) * RESTORE_NANOS,
             Self::Ipvs | Self::Nftables => changed.rule_count(self) * ELEMENT_NANOS,

@@ -125,12 +125,6 @@ impl Scheduler {
         self.elector.as_ref().is_some_and(LeaderElector::leads)
     }
 
-    /// Whether the lease named another holder when this instance last read it.
-    #[must_use]
-    pub fn has_seen_another_leader(&self) -> bool {
-        self.elector.as_ref().is_some_and(LeaderElector::has_seen_another_holder)
-    }
-
     /// The recent attempts to schedule a Pod.
     #[must_use]
     pub fn decision(&self, namespace: &str, name: &str) -> Option<&Decision> {
@@ -165,7 +159,7 @@ impl Scheduler {
     }
 
     /// Takes the first Pod of the queue and schedules it.
-    pub fn schedule_one(&mut self, ctx: &mut Ctx<'_>) {
+    pub(crate) fn schedule_one(&mut self, ctx: &mut Ctx<'_>) {
         let Some(queued) = self.queue.pop() else { return };
         ctx.cause = queued.cause;
         let pod = Arc::clone(&queued.info);

@@ -58,7 +58,7 @@ pub struct Mask {
 impl Mask {
     /// The entry of `verdicts` for a node.
     #[must_use]
-    pub fn at(&self, node_index: usize) -> u8 {
+    pub(crate) fn at(&self, node_index: usize) -> u8 {
         self.verdicts[self.domains.by_node[node_index] as usize]
     }
 }

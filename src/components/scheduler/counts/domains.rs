@@ -45,7 +45,7 @@ impl Domains {
 
     /// The domain of a node. `None` if it does not have the label.
     #[must_use]
-    pub fn at(&self, node_index: usize) -> Option<usize> {
+    pub(crate) fn at(&self, node_index: usize) -> Option<usize> {
         let number = self.by_node[node_index] as usize;
         (number < self.len).then_some(number)
     }

@@ -11,4 +11,5 @@ pub mod tally;
 
 pub use bulk::{BulkContext, Mask, PluginCache};
 pub use domains::{Domains, Topologies};
-pub use tally::{Counter, Entries, Tallies, Tally, Weights};
+pub(crate) use tally::Tallies;
+pub use tally::{Counter, Entries, Tally, Weights};

@@ -69,7 +69,7 @@ pub struct Tally {
 
 /// The tallies of several entries.
 #[derive(Clone, Debug, Default)]
-pub struct Tallies {
+pub(crate) struct Tallies {
     entries: Entries,
     tallies: Vec<Tally>,
     /// Indexed by the number of the demand.
@@ -97,19 +97,19 @@ impl Tally {
 
     /// Whether the Pods of a node count.
     #[must_use]
-    pub fn is_eligible(&self, node_index: usize) -> bool {
+    pub(crate) fn is_eligible(&self, node_index: usize) -> bool {
         self.excluded.get(node_index).is_none_or(|excluded| !excluded)
     }
 
     /// Whether all nodes count.
     #[must_use]
-    pub fn is_everywhere(&self) -> bool {
+    pub(crate) fn is_everywhere(&self) -> bool {
         self.excluded.is_empty()
     }
 
     /// For each domain, whether it has a node that counts.
     #[must_use]
-    pub fn present(&self) -> Vec<bool> {
+    pub(crate) fn present(&self) -> Vec<bool> {
         let mut present = vec![self.excluded.is_empty(); self.domains.len];
         if !self.excluded.is_empty() {
             let nodes =
@@ -134,17 +134,17 @@ impl Tally {
 
 impl Tallies {
     #[must_use]
-    pub fn new(entries: Entries) -> Self {
+    pub(crate) fn new(entries: Entries) -> Self {
         Self { entries, ..Self::default() }
     }
 
     #[must_use]
-    pub fn all(&self) -> &[Tally] {
+    pub(crate) fn all(&self) -> &[Tally] {
         &self.tallies
     }
 
     /// Applies the changes since the last call. The counter must be the same every time.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         snapshot: &Snapshot,
         topologies: &mut Topologies,

@@ -88,7 +88,7 @@ impl Algorithm {
 
     /// The profile of a Pod, or the first one if the Pod uses another scheduler.
     #[must_use]
-    pub fn profile_of(&self, pod: &PodInfo) -> Arc<Profile> {
+    pub(crate) fn profile_of(&self, pod: &PodInfo) -> Arc<Profile> {
         Arc::clone(self.profiles.of(pod).unwrap_or(self.profiles.first()))
     }
 
@@ -154,7 +154,7 @@ impl Algorithm {
     }
 
     /// Takes the vectors of a placement, to use them in the next cycle.
-    pub fn reuse_buffers(&mut self, placement: &mut Placement) {
+    pub(crate) fn reuse_buffers(&mut self, placement: &mut Placement) {
         self.buffers
             .reuse(std::mem::take(&mut placement.feasible), std::mem::take(&mut placement.totals));
     }

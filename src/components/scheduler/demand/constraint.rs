@@ -72,7 +72,7 @@ impl Constraint {
     /// Whether another Pod counts. It must be in the same namespace and not terminating, and an
     /// empty selector matches nothing. Source: `countPodsMatchSelector`.
     #[must_use]
-    pub fn counts(&self, namespace: &str, other: &Pod) -> bool {
+    pub(crate) fn counts(&self, namespace: &str, other: &Pod) -> bool {
         !other.metadata.is_terminating() && self.selects(namespace, other)
     }
 

@@ -156,7 +156,7 @@ impl Demands {
     }
 
     /// An updated Pod, with the same demand if nothing relevant has changed.
-    pub fn renewed(&mut self, known: &PodInfo, pod: Arc<Pod>) -> PodInfo {
+    pub(crate) fn renewed(&mut self, known: &PodInfo, pod: Arc<Pod>) -> PodInfo {
         // The status counts too, because it holds the requests during a resize.
         let is_unchanged = Arc::ptr_eq(&known.pod.spec, &pod.spec)
             && Arc::ptr_eq(&known.pod.status, &pod.status)

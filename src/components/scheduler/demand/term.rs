@@ -63,7 +63,7 @@ impl Term {
 
     /// As [`matches`](Self::matches), but assumes that a namespace selector matches all namespaces.
     #[must_use]
-    pub fn may_match(&self, pod: &Pod, namespaces: &Namespaces) -> bool {
+    pub(crate) fn may_match(&self, pod: &Pod, namespaces: &Namespaces) -> bool {
         let selects_namespaces = !self.namespace_selector.requirements().is_empty();
         (selects_namespaces && self.selector.matches(pod.metadata.label_map()))
             || self.matches(pod, namespaces)

@@ -58,7 +58,12 @@ impl Diagnosis {
     }
 
     /// Returns the index of the pattern.
-    pub fn reject(&mut self, index: usize, plugin: Option<usize>, rejection: Rejection) -> u16 {
+    pub(crate) fn reject(
+        &mut self,
+        index: usize,
+        plugin: Option<usize>,
+        rejection: Rejection,
+    ) -> u16 {
         if let Some(plugin) = plugin {
             self.rejected_by.insert(plugin);
         }
@@ -74,7 +79,7 @@ impl Diagnosis {
     }
 
     /// Rejects another node for the reasons of a known pattern.
-    pub fn reject_again(&mut self, index: usize, number: u16) {
+    pub(crate) fn reject_again(&mut self, index: usize, number: u16) {
         self.patterns[usize::from(number)].count += 1;
         self.see(index, NodeOutcome::Rejected(number));
         self.rejected += 1;
@@ -98,7 +103,7 @@ impl Diagnosis {
 
     /// Indexes of the nodes where preemption could help.
     #[must_use]
-    pub fn resolvable(&self) -> Vec<usize> {
+    pub(crate) fn resolvable(&self) -> Vec<usize> {
         let helps: Vec<bool> = self
             .patterns
             .iter()
@@ -130,7 +135,7 @@ pub struct FitError {
 impl FitError {
     /// The message of the event `FailedScheduling`.
     #[must_use]
-    pub fn message(&self) -> String {
+    pub(crate) fn message(&self) -> String {
         let mut text = format!("0/{} nodes are available:", self.nodes);
         match &self.diagnosis.pre_filter {
             Some((_, rejection)) => {
@@ -153,7 +158,7 @@ impl FitError {
 /// ` 1 Insufficient cpu, 2 node(s) were unschedulable.`: each reason with its count, sorted as
 /// text.
 #[must_use]
-pub fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> String {
+pub(crate) fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> String {
     let mut counts: SortedMap<&str, usize> = SortedMap::new();
     for (reasons, count) in answers {
         for reason in reasons {

@@ -131,7 +131,7 @@ pub struct PostFilterContext<'a> {
 impl PostFilterContext<'_> {
     /// The state of all PreFilter plugins, including those that the fast path did not run.
     #[must_use]
-    pub fn complete_state(&self) -> CycleState {
+    pub(crate) fn complete_state(&self) -> CycleState {
         let mut state = self.state.clone();
         if state.is_partial {
             state = CycleState::default();

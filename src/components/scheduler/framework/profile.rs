@@ -25,7 +25,7 @@ use super::status::Rejection;
 pub struct PluginSet(u64);
 
 impl PluginSet {
-    pub fn insert(&mut self, index: usize) {
+    pub(crate) fn insert(&mut self, index: usize) {
         self.0 |= 1 << index;
     }
 
@@ -35,7 +35,7 @@ impl PluginSet {
     }
 
     #[must_use]
-    pub fn complement(self) -> Self {
+    pub(crate) fn complement(self) -> Self {
         Self(!self.0)
     }
 
@@ -45,7 +45,7 @@ impl PluginSet {
     }
 
     #[must_use]
-    pub fn intersection(self, other: Self) -> Self {
+    pub(crate) fn intersection(self, other: Self) -> Self {
         Self(self.0 & other.0)
     }
 
@@ -55,7 +55,7 @@ impl PluginSet {
     }
 
     #[must_use]
-    pub fn last(self) -> Option<usize> {
+    pub(crate) fn last(self) -> Option<usize> {
         (self.0 != 0).then(|| 63 - self.0.leading_zeros() as usize)
     }
 
@@ -104,17 +104,17 @@ impl Profile {
     }
 
     #[must_use]
-    pub fn plugin(&self, index: usize) -> &dyn Plugin {
+    pub(crate) fn plugin(&self, index: usize) -> &dyn Plugin {
         &*self.plugins[index].0
     }
 
     /// Each plugin with its index.
-    pub fn plugins(&self) -> impl Iterator<Item = (usize, &dyn Plugin)> {
+    pub(crate) fn plugins(&self) -> impl Iterator<Item = (usize, &dyn Plugin)> {
         self.plugins.iter().enumerate().map(|(index, (plugin, _))| (index, &**plugin))
     }
 
     /// The plugins with a score, with their indexes and weights.
-    pub fn scorers(&self) -> impl Iterator<Item = (usize, &dyn Plugin, i64)> {
+    pub(crate) fn scorers(&self) -> impl Iterator<Item = (usize, &dyn Plugin, i64)> {
         let all = self.plugins.iter().enumerate();
         all.map(|(index, (plugin, weight))| (index, &**plugin, *weight))
             .filter(|(_, plugin, weight)| *weight > 0 && plugin.as_score().is_some())
@@ -124,7 +124,7 @@ impl Profile {
     ///
     /// # Errors
     /// The plugin and its reason.
-    pub fn pre_enqueue(&self, pod: &PodInfo) -> Result<(), (usize, Rejection)> {
+    pub(crate) fn pre_enqueue(&self, pod: &PodInfo) -> Result<(), (usize, Rejection)> {
         for (index, plugin) in self.plugins() {
             if let Some(point) = plugin.as_pre_enqueue() {
                 point.pre_enqueue(pod).map_err(|rejection| (index, rejection))?;
@@ -144,7 +144,7 @@ impl Profile {
     }
 
     /// The same, but only with the plugins in `plugins`.
-    pub fn pre_filter_of(
+    pub(crate) fn pre_filter_of(
         &self,
         plugins: PluginSet,
         state: &mut CycleState,
@@ -182,24 +182,11 @@ impl Profile {
         only.map_or(PreFilterResult::All, |nodes| PreFilterResult::Only(nodes, by))
     }
 
-    /// Runs the Filter plugins until one rejects the node.
-    ///
-    /// # Errors
-    /// The index of the plugin and its reason.
-    pub fn filter(
-        &self,
-        state: &CycleState,
-        pod: &PodInfo,
-        node: &NodeInfo,
-    ) -> Result<(), (usize, Rejection)> {
-        self.filter_except(state.skip_filter, state, pod, node)
-    }
-
     /// The same without the plugins in `skipped`.
     ///
     /// # Errors
     /// The index of the plugin and its reason.
-    pub fn filter_except(
+    pub(crate) fn filter_except(
         &self,
         skipped: PluginSet,
         state: &CycleState,
@@ -229,7 +216,7 @@ impl Profile {
     ///
     /// # Errors
     /// The index of the plugin and its reason.
-    pub fn filter_with_nominated(
+    pub(crate) fn filter_with_nominated(
         &self,
         state: &CycleState,
         pod: &PodInfo,
@@ -268,7 +255,13 @@ impl Profile {
     }
 
     /// Updates the state of the PreFilter plugins after a Pod was added to a node.
-    pub fn add_pod(&self, state: &mut CycleState, pod: &PodInfo, added: &PodInfo, node: &NodeInfo) {
+    pub(crate) fn add_pod(
+        &self,
+        state: &mut CycleState,
+        pod: &PodInfo,
+        added: &PodInfo,
+        node: &NodeInfo,
+    ) {
         for (_, plugin) in self.plugins() {
             if let Some(point) = plugin.as_pre_filter() {
                 point.add_pod(state, pod, added, node);
@@ -277,7 +270,7 @@ impl Profile {
     }
 
     /// Updates the state of the PreFilter plugins after a Pod was removed from a node.
-    pub fn remove_pod(
+    pub(crate) fn remove_pod(
         &self,
         state: &mut CycleState,
         pod: &PodInfo,
@@ -294,7 +287,7 @@ impl Profile {
     /// Runs the PostFilter plugins until one succeeds or fails with an error. Otherwise joins their
     /// messages.
     #[must_use]
-    pub fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
+    pub(crate) fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
         let mut texts = Vec::new();
         let mut is_nomination_kept = false;
         for (_, plugin) in self.plugins() {
@@ -315,7 +308,12 @@ impl Profile {
 
     /// Whether `event` may help a Pod that was rejected by the plugins in `rejected_by`.
     #[must_use]
-    pub fn may_help(&self, event: &ClusterEvent, pod: &PodInfo, rejected_by: PluginSet) -> bool {
+    pub(crate) fn may_help(
+        &self,
+        event: &ClusterEvent,
+        pod: &PodInfo,
+        rejected_by: PluginSet,
+    ) -> bool {
         // Only the plugins that have rejected the Pod are asked, and one of them is enough.
         let concerned = self.plugins().filter(|(index, _)| rejected_by.contains(*index));
         concerned

@@ -22,13 +22,13 @@ pub struct Rejection {
 impl Rejection {
     /// Preemption could help.
     #[must_use]
-    pub fn unschedulable(reason: impl Into<Reason>) -> Self {
+    pub(crate) fn unschedulable(reason: impl Into<Reason>) -> Self {
         Self { code: Code::Unschedulable, reasons: vec![reason.into()] }
     }
 
     /// Preemption cannot help.
     #[must_use]
-    pub fn unresolvable(reason: impl Into<Reason>) -> Self {
+    pub(crate) fn unresolvable(reason: impl Into<Reason>) -> Self {
         Self { code: Code::UnschedulableAndUnresolvable, reasons: vec![reason.into()] }
     }
 

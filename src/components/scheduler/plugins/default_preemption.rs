@@ -10,7 +10,7 @@ use crate::framework::{
 use crate::preemption;
 
 #[derive(Clone, Copy, Debug)]
-pub struct DefaultPreemption {
+pub(crate) struct DefaultPreemption {
     /// The lowest number of tried nodes, in percent of those where preemption could help.
     pub min_candidates_percent: usize,
     /// The lowest number of tried nodes.

@@ -31,7 +31,7 @@ use super::framework::Plugin;
 
 /// Source: `pkg/scheduler/apis/config/v1/default_plugins.go`.
 #[must_use]
-pub fn default_set() -> Vec<(Arc<dyn Plugin>, i64)> {
+pub(crate) fn default_set() -> Vec<(Arc<dyn Plugin>, i64)> {
     vec![
         (Arc::new(scheduling_gates::SchedulingGates), 0),
         (Arc::new(node_unschedulable::NodeUnschedulable), 0),
@@ -56,7 +56,7 @@ pub fn default_set() -> Vec<(Arc<dyn Plugin>, i64)> {
 
 /// Plugins that are off by default, with their weights.
 #[must_use]
-pub fn optional_set() -> Vec<(Arc<dyn Plugin>, i64)> {
+pub(crate) fn optional_set() -> Vec<(Arc<dyn Plugin>, i64)> {
     vec![(Arc::new(real_use::RealUse), 1)]
 }
 

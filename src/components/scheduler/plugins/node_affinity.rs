@@ -19,11 +19,11 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-pub const REASON: &str = "node(s) didn't match Pod's node affinity/selector";
+pub(crate) const REASON: &str = "node(s) didn't match Pod's node affinity/selector";
 /// The `addedAffinity` of the profile does not match.
-pub const REASON_ENFORCED: &str = "node(s) didn't match scheduler-enforced node affinity";
+pub(crate) const REASON_ENFORCED: &str = "node(s) didn't match scheduler-enforced node affinity";
 /// The terms name different nodes.
-pub const REASON_CONFLICT: &str = "pod affinity terms conflict";
+pub(crate) const REASON_CONFLICT: &str = "pod affinity terms conflict";
 
 #[derive(Clone, Debug, Default)]
 pub struct NodeAffinity {
@@ -158,7 +158,7 @@ impl NodeAffinity {
 
 /// Whether a node matches the node selector and the required affinity.
 #[must_use]
-pub fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
+pub(crate) fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
     selector_matches(pod, node)
         && required_terms(pod).is_none_or(|terms| terms.matches(&node.name, node.labels()))
 }

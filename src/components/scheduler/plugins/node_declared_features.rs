@@ -11,7 +11,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-pub const REASON: &str = "node(s) didn't match Pod's required features";
+pub(crate) const REASON: &str = "node(s) didn't match Pod's required features";
 /// Source: `component-helpers/nodedeclaredfeatures/features/restartallcontainers`.
 const RESTART_ALL: &str = "RestartAllContainersOnContainerExits";
 
@@ -66,7 +66,7 @@ impl Enqueue for NodeDeclaredFeatures {
 
 /// The features of a node.
 #[must_use]
-pub fn declared(node: &NodeInfo) -> &[String] {
+pub(crate) fn declared(node: &NodeInfo) -> &[String] {
     node.node
         .as_ref()
         .and_then(|node| node.status.as_ref()?.declared_features.as_deref())

@@ -8,7 +8,7 @@ use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, 
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 
-pub const REASON: &str = "node(s) didn't match the requested node name";
+pub(crate) const REASON: &str = "node(s) didn't match the requested node name";
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodeName;

@@ -10,7 +10,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-pub const REASON: &str = "node(s) didn't have free ports for the requested pod ports";
+pub(crate) const REASON: &str = "node(s) didn't have free ports for the requested pod ports";
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodePorts;
@@ -65,7 +65,7 @@ impl Enqueue for NodePorts {
 
 /// Whether two Pods have conflicting host ports.
 #[must_use]
-pub fn share_a_port(one: &PodInfo, other: &PodInfo) -> bool {
+pub(crate) fn share_a_port(one: &PodInfo, other: &PodInfo) -> bool {
     one.demand
         .host_ports
         .iter()

@@ -14,7 +14,7 @@ use crate::pod_info::PodInfo;
 
 use super::scoring_strategy::ScoringStrategy;
 
-pub const TOO_MANY_PODS: &str = "Too many pods";
+pub(crate) const TOO_MANY_PODS: &str = "Too many pods";
 
 #[derive(Clone, Debug, Default)]
 pub struct NodeResourcesFit {

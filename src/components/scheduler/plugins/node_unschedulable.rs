@@ -12,9 +12,9 @@ use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, 
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 
-pub const REASON: &str = "node(s) were unschedulable";
+pub(crate) const REASON: &str = "node(s) were unschedulable";
 /// Every cordoned node has this taint.
-pub const TAINT_KEY: &str = well_known::UNSCHEDULABLE_TAINT;
+pub(crate) const TAINT_KEY: &str = well_known::UNSCHEDULABLE_TAINT;
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodeUnschedulable;

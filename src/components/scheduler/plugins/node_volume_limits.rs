@@ -17,7 +17,7 @@ use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
 
-pub const REASON: &str = "node(s) exceed max volume count";
+pub(crate) const REASON: &str = "node(s) exceed max volume count";
 
 #[derive(Clone, Copy, Debug)]
 pub struct NodeVolumeLimits;

@@ -14,6 +14,6 @@ use crate::pod_info::PodInfo;
 pub type Rank = (Reverse<i32>, SimTime);
 
 #[must_use]
-pub fn rank(pod: &PodInfo, queued_at: SimTime) -> Rank {
+pub(crate) fn rank(pod: &PodInfo, queued_at: SimTime) -> Rank {
     (Reverse(pod.priority()), queued_at)
 }

@@ -15,9 +15,9 @@ use crate::pod_info::PodInfo;
 /// The name in a `KubeSchedulerConfiguration`.
 pub const NAME: &str = "RealUse";
 /// The annotation with the CPU usage.
-pub const CPU_USE: &str = "podlab.dev/cpu-use";
+pub(crate) const CPU_USE: &str = "podlab.dev/cpu-use";
 /// The annotation with the memory usage.
-pub const MEMORY_USE: &str = "podlab.dev/memory-use";
+pub(crate) const MEMORY_USE: &str = "podlab.dev/memory-use";
 
 /// The score of a node without metrics.
 const UNKNOWN: i64 = 50;
@@ -60,7 +60,7 @@ impl Score for RealUse {
 
 /// The usage annotations of a node.
 #[must_use]
-pub fn annotations(node: &NodeInfo) -> [Option<&str>; 2] {
+pub(crate) fn annotations(node: &NodeInfo) -> [Option<&str>; 2] {
     [CPU_USE, MEMORY_USE].map(|key| node.node.as_ref()?.metadata.annotation(key))
 }
 

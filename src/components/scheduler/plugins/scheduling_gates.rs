@@ -7,7 +7,7 @@ use crate::framework::{ClusterEvent, Enqueue, Hint, Plugin, PreEnqueue, Rejectio
 use crate::pod_info::PodInfo;
 
 #[derive(Clone, Copy, Debug)]
-pub struct SchedulingGates;
+pub(crate) struct SchedulingGates;
 
 impl Plugin for SchedulingGates {
     fn name(&self) -> &'static str {

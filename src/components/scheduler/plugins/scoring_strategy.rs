@@ -45,7 +45,7 @@ impl Default for ScoringStrategy {
 impl ScoringStrategy {
     /// The score of a node with the Pod on it.
     #[must_use]
-    pub fn score(&self, pod: &PodInfo, node: &NodeInfo) -> i64 {
+    pub(crate) fn score(&self, pod: &PodInfo, node: &NodeInfo) -> i64 {
         let mut sum = 0;
         let mut weights = 0;
         for (resource, weight) in &self.resources {

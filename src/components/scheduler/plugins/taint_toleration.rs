@@ -13,7 +13,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 
 /// Since v1.35 the message does not name the taint.
-pub const REASON: &str = "node(s) had untolerated taint(s)";
+pub(crate) const REASON: &str = "node(s) had untolerated taint(s)";
 
 #[derive(Clone, Copy, Debug)]
 pub struct TaintToleration;

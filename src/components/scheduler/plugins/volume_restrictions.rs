@@ -15,9 +15,9 @@ use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
 /// Another Pod on the node uses the disk.
-pub const REASON_DISK: &str = "node(s) had no available disk";
+pub(crate) const REASON_DISK: &str = "node(s) had no available disk";
 /// Another Pod uses the claim.
-pub const REASON_CLAIM: &str = "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod";
+pub(crate) const REASON_CLAIM: &str = "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod";
 
 #[derive(Clone, Copy, Debug)]
 pub struct VolumeRestrictions;

@@ -13,7 +13,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-pub const REASON: &str = "node(s) had no available volume zone";
+pub(crate) const REASON: &str = "node(s) had no available volume zone";
 
 /// The zone labels of volumes, each with the current name of the label.
 const LABELS: [(&str, &str); 4] = [

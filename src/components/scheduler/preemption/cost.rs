@@ -93,7 +93,7 @@ impl AlternativeNode {
 impl Candidate {
     /// As `namespace/name`.
     #[must_use]
-    pub fn victims_with_priority(&self) -> Vec<(String, i32)> {
+    pub(crate) fn victims_with_priority(&self) -> Vec<(String, i32)> {
         self.victims.iter().map(|victim| (victim.full_name(), victim.priority())).collect()
     }
 }

@@ -30,13 +30,13 @@ pub struct DryRuns {
 
 impl DryRuns {
     /// The node has changed.
-    pub fn forget(&mut self, node_index: usize) {
+    pub(crate) fn forget(&mut self, node_index: usize) {
         if let Some(known) = self.by_node.get_mut(node_index) {
             *known = None;
         }
     }
 
-    pub fn forget_all(&mut self) {
+    pub(crate) fn forget_all(&mut self) {
         self.by_node.clear();
     }
 
@@ -83,7 +83,7 @@ impl DryRuns {
     }
 
     /// Sets the number of nodes. All results are dropped if budgets have changed.
-    pub fn resize(&mut self, nodes: usize, budgets: u64) {
+    pub(crate) fn resize(&mut self, nodes: usize, budgets: u64) {
         if self.budgets != budgets {
             self.by_node.clear();
             self.budgets = budgets;

@@ -36,7 +36,7 @@ const TERMINATING: &str = "not eligible due to a terminating pod on the nominate
 const MAX_COMPARED: usize = 100;
 
 /// The reason of the victim's condition `DisruptionTarget`.
-pub const VICTIM_REASON: &str = "PreemptionByScheduler";
+pub(crate) const VICTIM_REASON: &str = "PreemptionByScheduler";
 
 /// A node with the Pods to evict.
 #[derive(Clone, Debug)]
@@ -55,7 +55,7 @@ pub struct Candidate {
 ///
 /// # Errors
 /// Why preemption is not possible.
-pub fn preempt(
+pub(crate) fn preempt(
     context: &PostFilterContext<'_>,
     enough: impl Fn(usize) -> usize,
 ) -> Result<Candidate, PostFilterFailure> {

@@ -19,7 +19,7 @@ impl Default for Backoff {
 impl Backoff {
     /// The back-off after `count` failures in a row: 1, 2, 4, 8, 10, 10 … seconds.
     #[must_use]
-    pub fn after(self, count: u32) -> SimDuration {
+    pub(crate) fn after(self, count: u32) -> SimDuration {
         (self.initial * (1 << count.saturating_sub(1).min(16))).min(self.max)
     }
 }

@@ -29,7 +29,7 @@ use backoff::align_to_second;
 /// `DefaultPodMaxInUnschedulablePodsDuration`.
 const MAX_UNSCHEDULABLE_TIME: SimDuration = SimDuration::from_secs(5 * 60);
 /// Source: `scheduling_queue.go`, `Run`.
-pub const UNSCHEDULABLE_FLUSH_PERIOD: SimDuration = SimDuration::from_secs(30);
+pub(crate) const UNSCHEDULABLE_FLUSH_PERIOD: SimDuration = SimDuration::from_secs(30);
 /// An empty queue keeps memory for this many Pods.
 const CAPACITY_KEPT: usize = 64;
 
@@ -60,7 +60,13 @@ impl SchedulingQueue {
         Self { backoff_config, ..Self::default() }
     }
 
-    pub fn add(&mut self, info: Arc<PodInfo>, cause: CauseId, profiles: &Profiles, now: SimTime) {
+    pub(crate) fn add(
+        &mut self,
+        info: Arc<PodInfo>,
+        cause: CauseId,
+        profiles: &Profiles,
+        now: SimTime,
+    ) {
         self.remove(&info.uid);
         self.sequence += 1;
         let pod = QueuedPod::new(info, cause, now, self.sequence);
@@ -68,7 +74,7 @@ impl SchedulingQueue {
     }
 
     /// The Pod is tried again if the change may help.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         info: Arc<PodInfo>,
         cause: CauseId,
@@ -101,7 +107,7 @@ impl SchedulingQueue {
     }
 
     /// The Pod was deleted or bound.
-    pub fn remove(&mut self, uid: &str) -> Option<QueuedPod> {
+    pub(crate) fn remove(&mut self, uid: &str) -> Option<QueuedPod> {
         let pod = self.pods.swap_remove(uid)?;
         if self.pods.is_empty() {
             self.pods.shrink_to(CAPACITY_KEPT);
@@ -129,7 +135,7 @@ impl SchedulingQueue {
 
     /// If no Pod is active, takes the first unschedulable Pod from the back-off queue early. Pods
     /// with an error wait until their back-off ends. Source: feature SchedulerPopFromBackoffQ.
-    pub fn pop(&mut self) -> Option<QueuedPod> {
+    pub(crate) fn pop(&mut self) -> Option<QueuedPod> {
         let uid = self.next()?;
         let mut pod = self.remove(&uid)?;
         pod.attempts += 1;
@@ -138,13 +144,18 @@ impl SchedulingQueue {
 
     /// Whether [`pop`](Self::pop) would return a Pod.
     #[must_use]
-    pub fn is_ready(&self) -> bool {
+    pub(crate) fn is_ready(&self) -> bool {
         !self.active.is_empty() || self.next().is_some()
     }
 
     /// Puts a Pod back after an unsuccessful attempt. If no plugin rejected it, no event can help,
     /// so it is tried again after its back-off.
-    pub fn add_unschedulable(&mut self, mut pod: QueuedPod, rejected_by: PluginSet, now: SimTime) {
+    pub(crate) fn add_unschedulable(
+        &mut self,
+        mut pod: QueuedPod,
+        rejected_by: PluginSet,
+        now: SimTime,
+    ) {
         pod.queued_at = now;
         pod.rejected_by = rejected_by;
         // Errors and rejections each have their own count for the back-off.
@@ -163,7 +174,7 @@ impl SchedulingQueue {
     }
 
     /// Moves the Pods that `event` may help out of the unschedulable queue.
-    pub fn on_event(
+    pub(crate) fn on_event(
         &mut self,
         event: &ClusterEvent,
         cause: CauseId,
@@ -188,7 +199,7 @@ impl SchedulingQueue {
     }
 
     /// Moves Pods whose back-off has ended to the active queue.
-    pub fn flush_backoff(&mut self, profiles: &Profiles, now: SimTime) {
+    pub(crate) fn flush_backoff(&mut self, profiles: &Profiles, now: SimTime) {
         while let Some((until, (_, _, uid))) = self.backoff.first().cloned() {
             if until > align_to_second(now) {
                 return;
@@ -200,7 +211,7 @@ impl SchedulingQueue {
     }
 
     /// Moves Pods that have been unschedulable for too long to the active queue.
-    pub fn flush_unschedulable(&mut self, profiles: &Profiles, now: SimTime) {
+    pub(crate) fn flush_unschedulable(&mut self, profiles: &Profiles, now: SimTime) {
         let mut over = Vec::new();
         for uid in self.unschedulable.values().flatten() {
             if self.pods.get(uid).is_some_and(|pod| pod.has_waited_too_long(now)) {
@@ -215,12 +226,12 @@ impl SchedulingQueue {
 
     /// When [`flush_backoff`](Self::flush_backoff) has to be called next.
     #[must_use]
-    pub fn next_flush(&self) -> Option<SimTime> {
+    pub(crate) fn next_flush(&self) -> Option<SimTime> {
         self.backoff.first().map(|(until, _)| *until)
     }
 
     #[must_use]
-    pub fn has_unschedulable(&self) -> bool {
+    pub(crate) fn has_unschedulable(&self) -> bool {
         !self.unschedulable.is_empty()
     }
 

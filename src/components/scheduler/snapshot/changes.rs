@@ -56,7 +56,7 @@ impl Changes {
     /// The changes since `position`, each with the slot of its node. `None` if some were already
     /// dropped.
     #[must_use]
-    pub fn since(&self, position: u64) -> Option<impl Iterator<Item = (usize, &Change)>> {
+    pub(crate) fn since(&self, position: u64) -> Option<impl Iterator<Item = (usize, &Change)>> {
         let skipped = usize::try_from(position.checked_sub(self.first)?).ok()?;
         (skipped <= self.last.len())
             .then(|| self.last.range(skipped..).map(|(slot, change)| (*slot, change)))

@@ -23,7 +23,7 @@ pub struct Image {
 impl Image {
     /// Whether the node in this slot has it.
     #[must_use]
-    pub fn is_on(&self, slot: usize) -> bool {
+    pub(crate) fn is_on(&self, slot: usize) -> bool {
         self.on.get(slot / 64).is_some_and(|word| word >> (slot % 64) & 1 == 1)
     }
 }

@@ -91,19 +91,19 @@ impl Snapshot {
 
     /// The node with this index in search order.
     #[must_use]
-    pub fn at(&self, index: usize) -> &Arc<NodeInfo> {
+    pub(crate) fn at(&self, index: usize) -> &Arc<NodeInfo> {
         &self.slots[self.order[index]].info
     }
 
     /// The slot of a node. Unlike its index, it never changes.
     #[must_use]
-    pub fn slot_at(&self, index: usize) -> usize {
+    pub(crate) fn slot_at(&self, index: usize) -> usize {
         self.order[index]
     }
 
     /// The index of the node in a slot.
     #[must_use]
-    pub fn node_index_of(&self, slot: usize) -> Option<usize> {
+    pub(crate) fn node_index_of(&self, slot: usize) -> Option<usize> {
         let slot = self.slots.get(slot)?;
         slot.info.node.is_some().then_some(slot.node_index)
     }
@@ -115,19 +115,19 @@ impl Snapshot {
 
     /// Increases when the search order changes.
     #[must_use]
-    pub fn order_epoch(&self) -> u64 {
+    pub(crate) fn order_epoch(&self) -> u64 {
         self.order_epoch
     }
 
     /// Increases when the search order or labels change.
     #[must_use]
-    pub fn topology_epoch(&self) -> u64 {
+    pub(crate) fn topology_epoch(&self) -> u64 {
         self.topology_epoch
     }
 
     /// Increases when the taints of a node change.
     #[must_use]
-    pub fn taint_epoch(&self) -> u64 {
+    pub(crate) fn taint_epoch(&self) -> u64 {
         self.taint_epoch
     }
 
@@ -140,7 +140,7 @@ impl Snapshot {
     }
 
     #[must_use]
-    pub fn index_of(&self, name: &str) -> Option<usize> {
+    pub(crate) fn index_of(&self, name: &str) -> Option<usize> {
         let slot = &self.slots[*self.by_name.get(name)?];
         slot.info.node.is_some().then_some(slot.node_index)
     }
@@ -182,14 +182,14 @@ impl Snapshot {
 
     /// Takes a revision of a known node that is the same to all plugins, so that the old one can be
     /// freed.
-    pub fn renew_node(&mut self, node: Arc<Node>) {
+    pub(crate) fn renew_node(&mut self, node: Arc<Node>) {
         if let Some(&slot) = self.by_name.get(node.meta().name()) {
             Arc::make_mut(&mut self.slots[slot].info).node = Some(node);
         }
     }
 
     /// Sets the usage of all nodes. Nodes that are not in the map have no metrics.
-    pub fn set_usage(&mut self, used: &BTreeMap<String, NodeUsage>) {
+    pub(crate) fn set_usage(&mut self, used: &BTreeMap<String, NodeUsage>) {
         for slot in 0..self.slots.len() {
             let info = &self.slots[slot].info;
             let now = used.get(&*info.name).copied();
@@ -201,7 +201,7 @@ impl Snapshot {
     }
 
     /// The Pods of the node stay until they are deleted, too.
-    pub fn remove_node(&mut self, name: &str) {
+    pub(crate) fn remove_node(&mut self, name: &str) {
         let Some(&slot) = self.by_name.get(name) else { return };
         let info = Arc::make_mut(&mut self.slots[slot].info);
         info.node = None;
@@ -233,7 +233,7 @@ impl Snapshot {
         removed
     }
 
-    pub fn replace_pod(&mut self, node: &str, before: &Arc<PodInfo>, pod: Arc<PodInfo>) {
+    pub(crate) fn replace_pod(&mut self, node: &str, before: &Arc<PodInfo>, pod: Arc<PodInfo>) {
         let slot = self.slot(node);
         self.count_terms(before, -1);
         self.count_terms(&pod, 1);
@@ -256,13 +256,13 @@ impl Snapshot {
 
     /// Whether any Pod has affinity or anti-affinity terms.
     #[must_use]
-    pub fn has_affinity(&self) -> bool {
+    pub(crate) fn has_affinity(&self) -> bool {
         self.pods_with_affinity > 0
     }
 
     /// Whether any Pod has required anti-affinity terms.
     #[must_use]
-    pub fn has_anti_affinity(&self) -> bool {
+    pub(crate) fn has_anti_affinity(&self) -> bool {
         self.pods_with_anti_affinity > 0
     }
 
@@ -304,18 +304,18 @@ impl Snapshot {
 
     /// The Pods that are nominated for a node.
     #[must_use]
-    pub fn nominated_on(&self, node: &str) -> &[Arc<PodInfo>] {
+    pub(crate) fn nominated_on(&self, node: &str) -> &[Arc<PodInfo>] {
         self.nominated.on(node)
     }
 
     #[must_use]
-    pub fn has_nominated(&self) -> bool {
+    pub(crate) fn has_nominated(&self) -> bool {
         !self.nominated.is_empty()
     }
 
     /// Whether another Pod of the same or a higher priority is nominated.
     #[must_use]
-    pub fn is_outranked(&self, pod: &PodInfo) -> bool {
+    pub(crate) fn is_outranked(&self, pod: &PodInfo) -> bool {
         self.nominated.pods().any(|other| other.outranks(pod))
     }
 
@@ -336,7 +336,7 @@ impl Snapshot {
     }
 
     #[must_use]
-    pub fn nomination_of(&self, uid: &str) -> Option<Arc<str>> {
+    pub(crate) fn nomination_of(&self, uid: &str) -> Option<Arc<str>> {
         self.nominated.of(uid).cloned()
     }
 

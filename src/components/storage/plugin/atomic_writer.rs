@@ -32,7 +32,7 @@ const CONTENTS_MAX: usize = 8;
 pub struct ContentCache(VecDeque<Arc<Vec<u8>>>);
 
 impl ContentCache {
-    pub fn intern(&mut self, bytes: &[u8]) -> Arc<Vec<u8>> {
+    pub(crate) fn intern(&mut self, bytes: &[u8]) -> Arc<Vec<u8>> {
         if bytes.len() < SHARED_FROM_BYTES {
             return Arc::new(bytes.to_vec());
         }
@@ -59,7 +59,7 @@ const DATA_LINK: &str = "..data";
 
 /// The folder of a volume with this payload, written at `now`.
 #[must_use]
-pub fn directory(payload: Payload, now: SimTime) -> Directory {
+pub(crate) fn directory(payload: Payload, now: SimTime) -> Directory {
     Directory::lazy(0o777, move || write(payload, now))
 }
 
@@ -143,7 +143,7 @@ fn current_version(root: &Directory) -> Option<&Directory> {
 /// A directory that contains only `path` from the current version. A path that the volume lacks
 /// becomes an empty directory; `None` if a file is in its way. Source: the kubelet's `makeMounts`.
 #[must_use]
-pub fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
+pub(crate) fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
     let parts = podlab_machine::fs::path::parts("/", path);
     let is_through_link = parts.first().is_some_and(|first| **first == *DATA_LINK);
     let within = &parts[usize::from(is_through_link)..];
@@ -165,7 +165,7 @@ pub fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
 
 /// Whether two volumes have the same files, ignoring timestamps.
 #[must_use]
-pub fn is_same(one: &Directory, two: &Directory) -> bool {
+pub(crate) fn is_same(one: &Directory, two: &Directory) -> bool {
     current_files(one) == current_files(two)
 }
 

@@ -29,7 +29,7 @@ const CLAIM_PROTECTION: &str = "kubernetes.io/pvc-protection";
 /// # Errors
 /// If the claim or its volume is missing, the disk is not attached, or the node affinity does not
 /// match.
-pub fn set_up(
+pub(crate) fn set_up(
     request: &VolumeRequest<'_>,
     name: &str,
     objects: &mut dyn VolumeObjects,

@@ -54,7 +54,7 @@ fn allocatable_memory(request: &VolumeRequest<'_>) -> Option<u64> {
     Quantity::parse(&allocatable.get("memory")?.0).ok()?.value().try_into().ok()
 }
 
-pub fn set_up(
+pub(crate) fn set_up(
     request: &VolumeRequest<'_>,
     source: &EmptyDirVolumeSource,
     machine: &mut Machine,

@@ -27,7 +27,11 @@ pub fn apply(request: &VolumeRequest<'_>, directory: &mut Directory, is_read_onl
 }
 
 /// Like `apply`, for a volume that is already on the machine.
-pub fn apply_to_volume(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine: &mut Machine) {
+pub(crate) fn apply_to_volume(
+    request: &VolumeRequest<'_>,
+    handle: &VolumeHandle,
+    machine: &mut Machine,
+) {
     if let Some(volume) = machine.volume(handle).filter(|_| group_of(request).is_some()) {
         let mut contents = volume.directory.clone();
         apply(request, &mut contents, false);
@@ -37,7 +41,11 @@ pub fn apply_to_volume(request: &VolumeRequest<'_>, handle: &VolumeHandle, machi
 
 /// Like `apply_to_volume`, but `fsGroupChangePolicy: OnRootMismatch` skips a disk whose root
 /// directory is already right.
-pub fn apply_to_disk(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine: &mut Machine) {
+pub(crate) fn apply_to_disk(
+    request: &VolumeRequest<'_>,
+    handle: &VolumeHandle,
+    machine: &mut Machine,
+) {
     if machine.volume(handle).is_some_and(|volume| needs_change(request, &volume.directory)) {
         apply_to_volume(request, handle, machine);
     }

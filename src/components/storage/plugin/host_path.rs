@@ -10,7 +10,7 @@ use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeE
 ///
 /// # Errors
 /// `hostPath type check failed: …`.
-pub fn set_up(
+pub(crate) fn set_up(
     volume: &str,
     path: &str,
     type_: Option<&str>,

@@ -25,7 +25,7 @@ const PAGE_SIZE: u64 = 4_096;
 
 /// Whether the volume's files are made from API objects.
 #[must_use]
-pub fn supports(volume: &Volume) -> bool {
+pub(crate) fn supports(volume: &Volume) -> bool {
     volume.config_map.is_some()
         || volume.secret.is_some()
         || volume.downward_api.is_some()

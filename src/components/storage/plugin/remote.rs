@@ -19,7 +19,7 @@ use crate::volume_spec::VolumeSpec;
 
 /// # Errors
 /// If the disk is not attached yet or does not exist, or its driver does not run on the node.
-pub fn set_up(
+pub(crate) fn set_up(
     request: &VolumeRequest<'_>,
     volume: &VolumeSpec,
     objects: &mut dyn VolumeObjects,
@@ -102,7 +102,7 @@ fn takes_fs_group(
 
 /// What to do about a driver that is not installed. Kubernetes itself says nothing until the attach
 /// times out.
-pub fn advice(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> Option<String> {
+pub(crate) fn advice(volume: &VolumeSpec, objects: &mut dyn VolumeObjects) -> Option<String> {
     let needs = format!("needs the CSI driver {}", volume.spec.csi.as_ref()?.driver);
     let Some(driver) = volume.driver() else {
         return Some(format!("{needs}, which is not modelled"));

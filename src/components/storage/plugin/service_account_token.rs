@@ -140,7 +140,7 @@ impl Token {
     }
 
     #[must_use]
-    pub fn sign(&self) -> String {
+    pub(crate) fn sign(&self) -> String {
         let source = &self.source;
         let issued = self.issued;
         let namespace = &*self.namespace;

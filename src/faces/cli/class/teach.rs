@@ -30,7 +30,7 @@ use crate::{environment, files, play};
 const LEAVE_TIME_MAX: Duration = Duration::from_secs(1);
 
 #[derive(Debug, clap::Args)]
-pub struct Teach {
+pub(crate) struct Teach {
     #[command(flatten)]
     pub connection: Connection,
     /// The teacher's secret, if the address does not include it [default: ask].
@@ -42,7 +42,7 @@ pub struct Teach {
     pub export: Option<PathBuf>,
 }
 
-pub fn teach(
+pub(crate) fn teach(
     args: &Teach,
     language: Option<LanguageTag>,
     out: &mut dyn Write,

@@ -2,7 +2,6 @@
 //! next ones show that it began a command, that is undone and the shell gets the keyboard.
 
 use podlab_app::action::{Action, View};
-use podlab_app::guidance::completion::OWN_WORDS;
 use podlab_app::key::{KeyCode, KeyEvent};
 use podlab_app::keymap;
 use podlab_app::screen_name::ScreenName;
@@ -13,6 +12,7 @@ use super::ui::Ui;
 
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
+const OWN_WORDS: [&str; 9] = ["ssh", "scp", "dcim", "ls", "cat", "vi", "clear", "exit", "docker"];
 /// The programs of the workstation that commands often begin with, besides those of [`OWN_WORDS`].
 const PROGRAMS: [&str; 15] = [
     "kubectl", "help", "helm", "vim", "nano", "curl", "echo", "export", "alias", "watch", "sudo",

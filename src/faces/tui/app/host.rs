@@ -44,7 +44,7 @@ impl App {
     }
 
     /// For callers that have no terminal to release.
-    pub fn refuse_shell_request(&mut self) {
+    pub(crate) fn refuse_shell_request(&mut self) {
         if self.take_shell_request() {
             self.ui.notifier.show(NO_HOST.to_owned(), Meaning::Bad);
         }

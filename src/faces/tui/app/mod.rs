@@ -449,14 +449,6 @@ impl App {
         Ok(())
     }
 
-    /// Continues an attempt whose scenario need not be in the list.
-    ///
-    /// # Errors
-    /// A message for the user.
-    pub fn resume(&mut self, lesson: &str) -> Result<(), String> {
-        self.ui.resume(lesson)
-    }
-
     /// Replays an attempt during the next ticks, and then shows it.
     ///
     /// # Errors

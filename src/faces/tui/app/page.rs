@@ -19,12 +19,12 @@ impl App {
 
     /// Once the lesson is finished: a line that names the one that follows.
     #[must_use]
-    pub fn next_lesson(&self) -> Option<String> {
+    pub(crate) fn next_lesson(&self) -> Option<String> {
         let context = self.ui.context(ScreenName::Lesson);
         Some(ending::next_title(&context, &ending::next_lesson(&context)?))
     }
 
-    pub fn open_next_lesson(&mut self) {
+    pub(crate) fn open_next_lesson(&mut self) {
         self.ui.dispatch_to_app(&Action::NextLesson);
         self.ui.is_dirty = true;
         self.settle();

@@ -44,14 +44,6 @@ pub enum ScreenshotError {
     Io(#[from] io::Error),
 }
 
-/// Renders a screen without a terminal.
-///
-/// # Errors
-/// When a key does not exist or the scenario's cluster cannot be built.
-pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
-    screenshot_in(shot, LanguageTag::default(), Keyboard::Script)
-}
-
 /// Like [`screenshot`], for a learner who prefers lessons in that language, and with that keyboard.
 ///
 /// # Errors
@@ -99,7 +91,7 @@ const WAIT_STEP_MICROS: u64 = 50_000;
 
 /// Presses the keys and returns the last frame. They go to the view without a `?` before them,
 /// until `;` gives them to the shell. Wall time passes only during `wait:`.
-pub fn run_keys(app: &mut App, keys: Keys, size: (u16, u16)) -> Buffer {
+pub(crate) fn run_keys(app: &mut App, keys: Keys, size: (u16, u16)) -> Buffer {
     run_keys_on(app, Keyboard::Script, keys, size)
 }
 

@@ -51,14 +51,6 @@ enum Problem {
     Empty,
 }
 
-/// Plays `script` from the screen that `shot` shows, with time running.
-///
-/// # Errors
-/// With the number of a line that is no step, or whose text is not on the screen.
-pub fn film(shot: Screenshot, script: &str) -> Result<Film, ScriptError> {
-    film_in(shot, script, LanguageTag::default(), Keyboard::Script)
-}
-
 /// Like [`film`], for a learner who prefers lessons in that language, and with that keyboard.
 ///
 /// # Errors

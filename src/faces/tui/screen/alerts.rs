@@ -22,7 +22,7 @@ const STATE: usize = 14;
 const NAME: usize = 18;
 
 #[derive(Default)]
-pub struct AlertsScreen {
+pub(crate) struct AlertsScreen {
     top: usize,
 }
 

@@ -30,7 +30,7 @@ pub struct CommandLine {
 
 /// Every valid command, in the order of completion.
 #[must_use]
-pub fn words() -> Vec<String> {
+pub(crate) fn words() -> Vec<String> {
     let views = View::all().filter(|view| !matches!(view, View::Table(_))).map(View::word);
     let kinds =
         Kind::all().map(Kind::plural).filter(|plural| !views.clone().any(|word| word == *plural));

@@ -18,7 +18,7 @@ use crate::screen_context::ScreenContext;
 use crate::widget::{pane, text};
 
 /// A question, and the command to execute if the answer is yes.
-pub struct Confirm {
+pub(crate) struct Confirm {
     paragraphs: Vec<String>,
     /// `None` for a question that is answered with yes or no.
     offer: Option<Offer>,
@@ -35,7 +35,7 @@ pub(crate) struct Offer {
 
 impl Confirm {
     #[must_use]
-    pub fn new(question: String, command: UiCommand) -> Self {
+    pub(crate) fn new(question: String, command: UiCommand) -> Self {
         Self { paragraphs: vec![question], offer: None, command: Some(command) }
     }
 

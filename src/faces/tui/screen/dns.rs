@@ -21,7 +21,7 @@ use crate::widget::{pane, scroll, text};
 const NAME_WIDTH: usize = 28;
 
 #[derive(Default)]
-pub struct DnsScreen {
+pub(crate) struct DnsScreen {
     cursor: usize,
 }
 

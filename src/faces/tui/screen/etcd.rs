@@ -25,7 +25,7 @@ const MEMBER_WIDTHS: [usize; 8] = [12, 13, 6, 9, 9, 9, 10, 10];
 
 /// Members, API servers and leases, and the log of one member.
 #[derive(Default)]
-pub struct EtcdScreen {
+pub(crate) struct EtcdScreen {
     /// Counts presses of the key that cycles; the member is this modulo their number.
     member: usize,
     top: usize,

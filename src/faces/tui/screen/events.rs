@@ -94,7 +94,7 @@ fn matches_filter(event: &Event, wanted: &str) -> bool {
 }
 
 /// When an event was last written: from the trace, with milliseconds, else from its own timestamp.
-pub fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
+pub(crate) fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
     let key = ObjectKey::new(Kind::Event, event.metadata.namespace(), event.metadata.name());
     let cluster = context.cluster();
     let cause = cluster.and_then(|cluster| cluster.trace().get(cluster.last_cause(&key)?));

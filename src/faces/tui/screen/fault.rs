@@ -28,7 +28,7 @@ const NAME_WIDTH: usize = 28;
 /// A rule, three rows for the effect and one for the way back.
 const PREVIEW_ROWS: u16 = 5;
 
-pub struct FaultPalette {
+pub(crate) struct FaultPalette {
     /// The list of faults.
     faults: List,
     /// While a target is being chosen: the caption of its fault, and the list of targets.
@@ -74,12 +74,6 @@ fn targets(row: &Row, context: &ScreenContext<'_>) -> String {
 }
 
 impl FaultPalette {
-    /// The palette with the faults of `target` at the top.
-    #[must_use]
-    pub fn new(target: Option<String>) -> Self {
-        Self { faults: List::default(), targets: None, target, has_only_targets: false }
-    }
-
     /// Only the targets of the fault with this caption that match `words`.
     pub(crate) fn for_targets(caption: &'static str, words: &str, target: Option<String>) -> Self {
         let faults = List { filter: Input::of(words), chosen: None };

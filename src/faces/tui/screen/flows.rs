@@ -25,7 +25,7 @@ use crate::widget::{gauge, pane, scroll};
 const WIDTHS: [usize; 5] = [27, 17, 10, 10, 7];
 
 #[derive(Default)]
-pub struct FlowsScreen {
+pub(crate) struct FlowsScreen {
     top: usize,
 }
 

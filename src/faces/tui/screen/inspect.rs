@@ -24,7 +24,7 @@ const TWO_COLUMNS: u16 = 104;
 const LABEL: usize = 8;
 
 /// The containers of one Pod.
-pub struct InspectScreen {
+pub(crate) struct InspectScreen {
     key: ObjectKey,
     container: usize,
     top: usize,
@@ -32,7 +32,7 @@ pub struct InspectScreen {
 
 impl InspectScreen {
     #[must_use]
-    pub fn of(key: ObjectKey) -> Self {
+    pub(crate) fn of(key: ObjectKey) -> Self {
         Self { key, container: 0, top: 0 }
     }
 

@@ -7,7 +7,7 @@ use super::menu::Menu;
 use super::ui_command::UiCommand;
 
 #[must_use]
-pub fn menu(locale: &Locale) -> Menu {
+pub(crate) fn menu(locale: &Locale) -> Menu {
     let items = Language::ALL.map(|language| {
         (format!("{} ({language})", own_name(language)), UiCommand::SetLanguage(language))
     });

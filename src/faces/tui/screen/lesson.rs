@@ -22,7 +22,7 @@ use crate::screen_context::ScreenContext;
 use crate::widget::pane;
 
 #[derive(Default)]
-pub struct LessonScreen {
+pub(crate) struct LessonScreen {
     /// The half that gets the arrows and enter.
     half: Half,
     story: StoryPane,

@@ -58,12 +58,12 @@ impl Menu {
     }
 
     #[must_use]
-    pub fn with_note(self, note: String) -> Self {
+    pub(crate) fn with_note(self, note: String) -> Self {
         Self { note, ..self }
     }
 
     #[must_use]
-    pub fn with_cursor(self, cursor: usize) -> Self {
+    pub(crate) fn with_cursor(self, cursor: usize) -> Self {
         Self { cursor: cursor.min(self.items.len().saturating_sub(1)), ..self }
     }
 

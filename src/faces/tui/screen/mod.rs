@@ -7,7 +7,6 @@ use ratatui::layout::{Position, Rect};
 use podlab_app::action::Action;
 use podlab_app::guidance::keys::Key;
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::preferences::Preferences;
 use podlab_app::web::content::Content;
 
 use crate::hit::HitAreas;
@@ -72,14 +71,7 @@ pub mod users;
 pub mod why;
 
 /// The smallest width at which an editor stands beside the story.
-pub const BESIDE_MIN: u16 = 100;
-
-/// The areas of the story and of what is beside it, until the border is dragged.
-#[must_use]
-pub fn halves(area: Rect) -> (Rect, Rect) {
-    let story = Rect { width: Preferences::default().story_columns(area.width), ..area };
-    (story, Rect { x: story.right(), width: area.width - story.width, ..area })
-}
+pub(crate) const BESIDE_MIN: u16 = 100;
 
 /// The part of the terminal that a screen covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -23,7 +23,7 @@ use crate::widget::{pane, scroll, text};
 const CAPTIONS: [&str; 6] = ["NODE", "ADDRESS", "PODS", "PLUGIN", "MTU", "WIRE"];
 
 #[derive(Default)]
-pub struct NetworkScreen {
+pub(crate) struct NetworkScreen {
     cursor: usize,
 }
 

@@ -20,7 +20,11 @@ use crate::screen_context::ScreenContext;
 /// The commands of an action on the selected object `key`; empty when the action does not concern
 /// objects.
 #[must_use]
-pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+pub(crate) fn commands(
+    action: &Action,
+    key: &ObjectKey,
+    context: &ScreenContext<'_>,
+) -> Vec<UiCommand> {
     let is_pod = key.kind == Kind::Pod;
     match action {
         Action::Enter | Action::Describe => {

@@ -24,7 +24,7 @@ const NAME: usize = 26;
 const AMOUNT: usize = 10;
 
 #[derive(Default)]
-pub struct QuotaScreen {
+pub(crate) struct QuotaScreen {
     cursor: usize,
 }
 

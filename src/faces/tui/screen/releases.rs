@@ -26,7 +26,7 @@ const WIDTH_MIN: u16 = 36;
 const TEXT_ROWS: usize = 10;
 
 #[derive(Default)]
-pub struct ReleasesScreen {
+pub(crate) struct ReleasesScreen {
     cursor: usize,
 }
 

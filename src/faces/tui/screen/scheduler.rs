@@ -24,7 +24,7 @@ use crate::widget::{pane, scroll, text};
 const LIST_WIDTH: u16 = 30;
 
 #[derive(Default)]
-pub struct SchedulerScreen {
+pub(crate) struct SchedulerScreen {
     cursor: usize,
     /// If set, only this Pod is listed.
     pod: Option<ObjectKey>,
@@ -35,7 +35,7 @@ pub struct SchedulerScreen {
 
 impl SchedulerScreen {
     #[must_use]
-    pub fn of(pod: ObjectKey) -> Self {
+    pub(crate) fn of(pod: ObjectKey) -> Self {
         Self { pod: Some(pod), ..Self::default() }
     }
 

@@ -20,13 +20,13 @@ use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 
 #[derive(Default)]
-pub struct ServicesScreen {
+pub(crate) struct ServicesScreen {
     selected: Option<ObjectKey>,
 }
 
 impl ServicesScreen {
     #[must_use]
-    pub fn of(service: ObjectKey) -> Self {
+    pub(crate) fn of(service: ObjectKey) -> Self {
         Self { selected: Some(service) }
     }
 

@@ -31,7 +31,7 @@ const GAUGE: usize = 24;
 const DECORATION: usize = 17;
 
 #[derive(Default)]
-pub struct StorageScreen {
+pub(crate) struct StorageScreen {
     cursor: usize,
     /// How often Tab has moved on among the objects of the selected chain.
     turns: usize,

@@ -30,7 +30,7 @@ pub struct Story<'s> {
 
 /// The lines of a story, and where the parts of the shown step are among them.
 #[derive(Default)]
-pub struct RenderedStory {
+pub(crate) struct RenderedStory {
     pub lines: Vec<Line<'static>>,
     /// The text of the step, or the debrief.
     pub task: Range<usize>,

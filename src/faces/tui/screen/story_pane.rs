@@ -23,7 +23,7 @@ use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
 
 #[derive(Clone, Copy, Default)]
-pub struct StoryPane {
+pub(crate) struct StoryPane {
     /// What `position` and `option` refer to. They are forgotten when it changes, so that what is
     /// new comes into view.
     content: Content,
@@ -193,7 +193,7 @@ fn command_count(context: &ScreenContext<'_>) -> usize {
 
 /// The area of the text. The row below it says when there is more.
 #[must_use]
-pub fn text_area(area: Rect) -> Rect {
+pub(crate) fn text_area(area: Rect) -> Rect {
     let area = pane::below_margin(area);
     Rect {
         x: area.x + 1,

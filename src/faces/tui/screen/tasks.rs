@@ -29,7 +29,7 @@ use crate::typeset::markdown;
 use crate::widget::{pane, scroll, text};
 
 #[derive(Default)]
-pub struct TasksScreen {
+pub(crate) struct TasksScreen {
     top: usize,
     previous_task: usize,
     /// Where the arrows have moved the cursor among the options of a question.

@@ -42,7 +42,7 @@ fn key_bytes(key: &KeyEvent) -> Option<Vec<u8>> {
 
 /// Whether the output contains control characters of terminals.
 #[must_use]
-pub fn uses_terminal_codes(output: &str) -> bool {
+pub(crate) fn uses_terminal_codes(output: &str) -> bool {
     output.contains(['\r', '\u{8}', '\u{1b}'])
 }
 

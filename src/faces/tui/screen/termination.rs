@@ -25,7 +25,7 @@ use crate::widget::{pane, scroll, termination_lanes, text};
 
 /// The termination of a Pod; without one, the newest termination.
 #[derive(Default)]
-pub struct TerminationScreen {
+pub(crate) struct TerminationScreen {
     /// The selected termination: its Pod and its start.
     pod: Option<ObjectKey>,
     started_at: Option<SimTime>,
@@ -78,7 +78,7 @@ impl Shown {
 
 impl TerminationScreen {
     #[must_use]
-    pub fn of(pod: ObjectKey) -> Self {
+    pub(crate) fn of(pod: ObjectKey) -> Self {
         Self { pod: Some(pod), ..Self::default() }
     }
 

@@ -40,7 +40,7 @@ pub enum Source {
     },
 }
 
-pub struct TextScreen {
+pub(crate) struct TextScreen {
     source: Source,
     top: usize,
     shift: usize,
@@ -53,7 +53,7 @@ pub struct TextScreen {
 impl TextScreen {
     /// Shows a text from its beginning, a log from its end.
     #[must_use]
-    pub fn new(source: Source) -> Self {
+    pub(crate) fn new(source: Source) -> Self {
         let follows = matches!(source, Source::Logs { .. });
         let wraps = !matches!(source, Source::Yaml(_));
         Self { source, top: 0, shift: 0, follows, wraps, search: String::new() }
@@ -115,7 +115,7 @@ fn contains(row: &[Piece], wanted: &str) -> bool {
 
 /// The output of `kubectl describe`.
 #[must_use]
-pub fn described(context: &ScreenContext<'_>, object: &Object) -> String {
+pub(crate) fn described(context: &ScreenContext<'_>, object: &Object) -> String {
     let mut kinds: Vec<Kind> = related_queries(object).iter().map(|need| need.kind).collect();
     kinds.dedup();
     let objects: Vec<Object> =

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-pub use podlab_app::action::TimeCommand;
+pub(crate) use podlab_app::action::TimeCommand;
 use podlab_app::action::{Action, ClassCommand, View};
 use podlab_app::guidance::ending::{NextLesson, Sequel};
 use podlab_app::guidance::shortcut::Travel;

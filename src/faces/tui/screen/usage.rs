@@ -32,7 +32,7 @@ const NUMBER: usize = 8;
 const PLOT_FROM: u16 = 16;
 
 #[derive(Default)]
-pub struct UsageScreen {
+pub(crate) struct UsageScreen {
     cursor: usize,
 }
 

@@ -37,7 +37,7 @@ const QUESTIONS: [(&str, Kind); 6] = [
 const DETAIL_ROWS: usize = QUESTIONS.len() + 3;
 
 #[derive(Default)]
-pub struct UsersScreen {
+pub(crate) struct UsersScreen {
     cursor: usize,
 }
 

@@ -5,6 +5,7 @@ use pulldown_cmark::{Event, Options, Parser};
 use ratatui::layout::Rect;
 
 use podlab_app::locale::Locale;
+use podlab_app::state::preferences::Preferences;
 use podlab_app::text;
 use podlab_scenario::format::{Hint, ScenarioSpec};
 use podlab_scenario::text::Text;
@@ -12,7 +13,7 @@ use podlab_scenario::{Language, catalog};
 use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, plain};
-use crate::screen::{BESIDE_MIN, halves, story_pane};
+use crate::screen::{BESIDE_MIN, story_pane};
 use crate::typeset::markdown;
 
 /// The most that the bar and the indentation of a wrapped command in a list take from a line.
@@ -21,7 +22,8 @@ const INDENT_MAX: usize = 8;
 fn widths() -> [usize; 3] {
     [SMALL, (100, 30), LARGE].map(|(width, height)| {
         let area = Rect::new(0, 0, width, height);
-        story_pane::text_area(if width >= BESIDE_MIN { halves(area).0 } else { area }).width.into()
+        let story = Rect { width: Preferences::default().story_columns(width), ..area };
+        story_pane::text_area(if width >= BESIDE_MIN { story } else { area }).width.into()
     })
 }
 

@@ -18,7 +18,7 @@ pub(super) const WORD_JOINTS: [char; 6] = ['/', ',', '=', ':', '{', '@'];
 /// Breaks styled text into lines of at most `columns`: between words and between Chinese
 /// characters, but never before closing or after opening punctuation.
 #[must_use]
-pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
+pub(crate) fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
     fill(atoms(pieces), columns)
 }
 
@@ -105,7 +105,7 @@ fn fill(atoms: Vec<Vec<Piece>>, columns: usize) -> Vec<Vec<Piece>> {
 
 /// The smallest width at which [`wrap`] breaks no word.
 #[must_use]
-pub fn longest_word(pieces: &[Piece]) -> usize {
+pub(crate) fn longest_word(pieces: &[Piece]) -> usize {
     atoms(pieces)
         .iter()
         .map(|atom| atom.iter().map(|(text, _)| text.width()).sum())

@@ -382,7 +382,7 @@ fn yaml_style(class: yaml::Class, theme: Theme) -> Style {
 
 /// YAML with syntax highlighting, line by line.
 #[must_use]
-pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
+pub(crate) fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
     let plain = theme.style(Meaning::Text);
     yaml_lines(text, |text, class| {
         (text.to_owned(), class.map_or(plain, |class| yaml_style(class, theme)))

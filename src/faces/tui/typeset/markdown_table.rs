@@ -21,11 +21,11 @@ pub struct MarkdownTable {
 }
 
 impl MarkdownTable {
-    pub fn add_cell(&mut self, pieces: Vec<Piece>) {
+    pub(crate) fn add_cell(&mut self, pieces: Vec<Piece>) {
         self.row.push(pieces);
     }
 
-    pub fn end_row(&mut self) {
+    pub(crate) fn end_row(&mut self) {
         self.rows.push(std::mem::take(&mut self.row));
     }
 

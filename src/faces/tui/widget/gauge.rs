@@ -6,7 +6,7 @@ use crate::theme::Theme;
 
 /// A bar of this many columns, filled by the share of `used` in `hard`.
 #[must_use]
-pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
+pub(crate) fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
     // Block characters come in eighths of a column.
     let eighths = if hard == 0 {
         0
@@ -31,7 +31,7 @@ pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
 
 /// From 80 % on a warning, from 100 % on bad.
 #[must_use]
-pub fn meaning(used: u64, hard: u64) -> Meaning {
+pub(crate) fn meaning(used: u64, hard: u64) -> Meaning {
     if used == 0 {
         Meaning::Good
     } else if used >= hard {

@@ -41,31 +41,17 @@ impl Input {
         self.text[..self.text.floor_char_boundary(SEARCH_BYTES_MAX)].to_owned()
     }
 
-    /// The text before the cursor.
-    #[must_use]
-    pub fn before(&self) -> String {
-        self.text[..self.cursor].to_owned()
-    }
-
     /// Inserts text at the cursor; line breaks become spaces.
-    pub fn insert(&mut self, text: &str) {
+    pub(crate) fn insert(&mut self, text: &str) {
         self.paste(&text.replace(['\n', '\r'], " "));
     }
 
     /// Inserts text at the cursor and keeps line breaks, for callers that accept several lines.
     /// They are shown as spaces.
-    pub fn paste(&mut self, text: &str) {
+    pub(crate) fn paste(&mut self, text: &str) {
         let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
         self.text.insert_str(self.cursor, &text);
         self.cursor += text.len();
-    }
-
-    /// Removes `start` from the beginning of the line, if it is there.
-    pub fn drop_start(&mut self, start: &str) {
-        if self.text.starts_with(start) {
-            self.text.drain(..start.len());
-            self.cursor = self.cursor.saturating_sub(start.len());
-        }
     }
 
     /// Handles a key; returns whether the text has changed.
@@ -128,16 +114,9 @@ impl Input {
         (start, column)
     }
 
-    /// Whether the beginning of the line is scrolled away.
-    #[must_use]
-    pub fn is_scrolled(&self, columns: usize) -> bool {
-        let (first_visible, _) = self.start(columns);
-        first_visible > 0
-    }
-
     /// The visible part of the line, and the column of the cursor in it.
     #[must_use]
-    pub fn window(&self, columns: usize) -> (String, usize) {
+    pub(crate) fn window(&self, columns: usize) -> (String, usize) {
         let (start, column) = self.start(columns);
 
         let mut shown = String::new();

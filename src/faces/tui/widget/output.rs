@@ -17,7 +17,7 @@ const YAML_COLUMNS_MIN: usize = 20;
 const LINE_BYTES_MAX: usize = 32 * 1024;
 
 #[must_use]
-pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
+pub(crate) fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
     fitted_lines(&output.lines().collect::<Vec<_>>(), columns, locale)
 }
 

@@ -64,7 +64,13 @@ pub(crate) fn headed(buffer: &mut Buffer, area: Rect, theme: Theme, mut caption:
 }
 
 /// Draws a frame and returns the area inside.
-pub fn frame(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str, focus: Focus) -> Rect {
+pub(crate) fn frame(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    caption: &str,
+    focus: Focus,
+) -> Rect {
     let (line, text) = match focus {
         Focus::Here => (theme.style(Meaning::FocusFrame), theme.style(Meaning::Accent)),
         Focus::Elsewhere => (theme.style(Meaning::Frame), theme.style(Meaning::Muted)),
@@ -73,7 +79,7 @@ pub fn frame(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str, focus
 }
 
 /// Draws a frame with a styled caption and returns the area inside.
-pub fn framed(
+pub(crate) fn framed(
     buffer: &mut Buffer,
     area: Rect,
     theme: Theme,
@@ -84,7 +90,7 @@ pub fn framed(
 }
 
 /// Draws a frame without its lower edge, for a box that continues below the screen.
-pub fn open_below(
+pub(crate) fn open_below(
     buffer: &mut Buffer,
     area: Rect,
     theme: Theme,
@@ -116,7 +122,7 @@ fn bordered(
 }
 
 /// Clears an area and draws a frame; returns the area inside.
-pub fn popup(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str) -> Rect {
+pub(crate) fn popup(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str) -> Rect {
     // A wide character just left of the box would cover its edge.
     for row in area.top()..area.bottom() {
         let left = area.x.checked_sub(1).and_then(|column| buffer.cell_mut((column, row)));
@@ -130,7 +136,7 @@ pub fn popup(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str) -> Re
 }
 
 /// Writes into an empty pane what would fill it, below the row of a table's captions.
-pub fn placeholder(buffer: &mut Buffer, inside: Rect, theme: Theme, message: &str) {
+pub(crate) fn placeholder(buffer: &mut Buffer, inside: Rect, theme: Theme, message: &str) {
     for (row, line) in (2..).zip(text::wrap(message, usize::from(inside.width).saturating_sub(4))) {
         text::put_at(buffer, inside, (2, row), &line, theme.style(Meaning::Muted));
     }
@@ -144,7 +150,7 @@ pub(crate) fn below_margin(area: Rect) -> Rect {
 
 /// The area inside a frame, without drawing it.
 #[must_use]
-pub fn inside(area: Rect) -> Rect {
+pub(crate) fn inside(area: Rect) -> Rect {
     Rect {
         x: area.x.saturating_add(1),
         y: area.y.saturating_add(1),

@@ -13,7 +13,7 @@ const SIDE: u16 = 8;
 /// The number of heights within one row.
 const STEPS: u64 = 8;
 
-pub struct Plot<'a> {
+pub(crate) struct Plot<'a> {
     pub caption: String,
     /// Oldest first. If there are too many, the newest are shown.
     pub values: &'a [u64],

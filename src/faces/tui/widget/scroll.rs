@@ -22,7 +22,7 @@ pub fn first(cursor: usize, count: usize, height: usize) -> usize {
 
 /// The cursor after an action; `None` if the action does not move it.
 #[must_use]
-pub fn moved(cursor: usize, action: &Action, count: usize, page: usize) -> Option<usize> {
+pub(crate) fn moved(cursor: usize, action: &Action, count: usize, page: usize) -> Option<usize> {
     let last = count.saturating_sub(1);
     let page = page.max(2) - 1;
     Some(match action {
@@ -41,7 +41,7 @@ pub fn moved(cursor: usize, action: &Action, count: usize, page: usize) -> Optio
 
 /// The first visible line of a text after an action; it stops when the last line is at the bottom.
 #[must_use]
-pub fn scrolled(top: usize, action: &Action, count: usize, height: usize) -> Option<usize> {
+pub(crate) fn scrolled(top: usize, action: &Action, count: usize, height: usize) -> Option<usize> {
     // It names an entry, and a text has only lines.
     if matches!(action, Action::Select(_)) {
         return None;
@@ -66,7 +66,7 @@ pub(crate) fn draw_lines(
 }
 
 /// Draws a scroll bar on the frame at the right of `area`.
-pub fn bar(buffer: &mut Buffer, area: Rect, theme: Theme, top: usize, count: usize) {
+pub(crate) fn bar(buffer: &mut Buffer, area: Rect, theme: Theme, top: usize, count: usize) {
     let height = usize::from(area.height);
     let x = area.right();
     if height == 0 || count <= height || x >= buffer.area.right() {

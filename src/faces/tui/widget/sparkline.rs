@@ -9,13 +9,13 @@ const ASCII: [&str; 8] = [".", ".", ":", ":", "+", "+", "#", "#"];
 
 /// One character per value; `most` is a full block.
 #[must_use]
-pub fn bars(theme: Theme, values: &[u64], most: u64) -> Vec<&'static str> {
+pub(crate) fn bars(theme: Theme, values: &[u64], most: u64) -> Vec<&'static str> {
     row(theme, values, most, 1, 0)
 }
 
 /// A sparkline of several rows, the top one first.
 #[must_use]
-pub fn bar_rows(theme: Theme, values: &[u64], most: u64, rows: u64) -> Vec<String> {
+pub(crate) fn bar_rows(theme: Theme, values: &[u64], most: u64, rows: u64) -> Vec<String> {
     (0..rows).rev().map(|number| row(theme, values, most, rows, number).concat()).collect()
 }
 

@@ -64,7 +64,7 @@ impl TerminalBuffer {
 
     /// The text before the cursor in its line.
     #[must_use]
-    pub fn before_cursor(&self) -> String {
+    pub(crate) fn before_cursor(&self) -> String {
         self.lines.last().into_iter().flatten().take(self.column).collect()
     }
 }

@@ -13,7 +13,7 @@ use super::{sparkline, text};
 use crate::screen_context::ScreenContext;
 
 /// The height of all lanes.
-pub const ROWS: u16 = 7;
+pub(crate) const ROWS: u16 = 7;
 /// The width of the labels.
 const LABEL: u16 = 9;
 

@@ -9,7 +9,7 @@ use unicode_width::UnicodeWidthStr;
 pub(crate) use podlab_app::text::{abridged, cut, fit, pod_name, squeeze, untabbed, width};
 
 /// Writes a line into a row of an area. What does not fit is cut off.
-pub fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
+pub(crate) fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
     let area = area.intersection(buffer.area);
     if row < area.height && area.width > 0 {
         buffer.set_line(area.x, area.y + row, line, area.width);
@@ -17,7 +17,7 @@ pub fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
 }
 
 /// Writes a text into an area, at a column and row.
-pub fn put_at(
+pub(crate) fn put_at(
     buffer: &mut Buffer,
     area: Rect,
     (column, row): (u16, u16),
@@ -37,7 +37,7 @@ pub fn put_at(
     }
 }
 
-pub fn put_lines(buffer: &mut Buffer, area: Rect, lines: &[Line<'_>]) {
+pub(crate) fn put_lines(buffer: &mut Buffer, area: Rect, lines: &[Line<'_>]) {
     for (row, line) in (0..area.height).zip(lines) {
         put(buffer, area, row, line);
     }
@@ -50,7 +50,7 @@ pub fn line(text: impl Into<String>, style: Style) -> Line<'static> {
 }
 
 #[must_use]
-pub fn spans(pieces: Vec<(String, Style)>) -> Line<'static> {
+pub(crate) fn spans(pieces: Vec<(String, Style)>) -> Line<'static> {
     Line::from(
         pieces.into_iter().map(|(text, style)| Span::styled(text, style)).collect::<Vec<_>>(),
     )
@@ -73,7 +73,7 @@ pub(crate) fn paragraph(text: &str, columns: usize, style: Style) -> Vec<Line<'s
 
 /// Wraps a text behind `head`; further lines are indented to its width.
 #[must_use]
-pub fn hanging(head: &str, text: &str, columns: usize) -> Vec<String> {
+pub(crate) fn hanging(head: &str, text: &str, columns: usize) -> Vec<String> {
     let indent = " ".repeat(head.width());
     let rows = wrap(text, columns.saturating_sub(indent.len())).into_iter().enumerate();
     rows.map(|(number, row)| format!("{}{row}", if number == 0 { head } else { &indent })).collect()

@@ -35,12 +35,12 @@ impl Document {
 
 /// Every document by its path below `/openapi/v3/`: `api/v1`, `apis/apps/v1`.
 #[derive(Clone, Debug, Default)]
-pub struct Documents(SortedMap<String, Document>);
+pub(crate) struct Documents(SortedMap<String, Document>);
 
 impl Documents {
     /// The documents of the built-in API, built on first use.
     #[must_use]
-    pub fn built_in() -> &'static Self {
+    pub(crate) fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Documents> = OnceLock::new();
         BUILT_IN.get_or_init(|| {
             let all = definitions::built_in();
@@ -55,20 +55,20 @@ impl Documents {
 
     /// Adds the document for `api_version` (see [`super::custom()`]).
     #[must_use]
-    pub fn with(mut self, api_version: &str, document: Document) -> Self {
+    pub(crate) fn with(mut self, api_version: &str, document: Document) -> Self {
         self.0.insert(path_of(api_version), document);
         self
     }
 
     /// The document at a path below `/openapi/v3/`.
     #[must_use]
-    pub fn get(&self, path: &str) -> Option<&Document> {
+    pub(crate) fn get(&self, path: &str) -> Option<&Document> {
         self.0.get(path)
     }
 
     /// `/openapi/v3`: where each document is.
     #[must_use]
-    pub fn index(&self) -> Value {
+    pub(crate) fn index(&self) -> Value {
         let mut paths = Map::new();
         for (path, document) in &self.0 {
             let url = format!("/openapi/v3/{path}?hash={}", document.hash);

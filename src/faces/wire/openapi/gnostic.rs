@@ -10,15 +10,16 @@ use super::document::Document;
 use super::swagger;
 
 /// The media type that clients send in `Accept`.
-pub const SWAGGER_PROTOBUF: &str = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
+pub(crate) const SWAGGER_PROTOBUF: &str =
+    "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 
 /// The media type of the response; `@` is not valid in a `Content-Type`.
-pub const SWAGGER_PROTOBUF_CONTENT_TYPE: &str =
+pub(crate) const SWAGGER_PROTOBUF_CONTENT_TYPE: &str =
     "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
 /// `/openapi/v2` for clients that accept [`SWAGGER_PROTOBUF`].
 #[must_use]
-pub fn swagger_protobuf(custom_resources: &[(Resource, Value)]) -> Document {
+pub(crate) fn swagger_protobuf(custom_resources: &[(Resource, Value)]) -> Document {
     Document::from_bytes(document(&swagger::value(custom_resources)))
 }
 

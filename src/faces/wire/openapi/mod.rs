@@ -17,6 +17,7 @@ mod swagger;
 mod tests;
 
 pub use custom::custom;
-pub use document::{Document, Documents};
-pub use gnostic::{SWAGGER_PROTOBUF, SWAGGER_PROTOBUF_CONTENT_TYPE, swagger_protobuf};
-pub use swagger::swagger;
+pub use document::Document;
+pub(crate) use document::Documents;
+pub(crate) use gnostic::{SWAGGER_PROTOBUF, SWAGGER_PROTOBUF_CONTENT_TYPE, swagger_protobuf};
+pub(crate) use swagger::swagger;

@@ -10,7 +10,7 @@ use super::{custom, paths};
 
 /// `/openapi/v2`, with these custom resources and their schemas.
 #[must_use]
-pub fn swagger(custom_resources: &[(Resource, Value)]) -> Document {
+pub(crate) fn swagger(custom_resources: &[(Resource, Value)]) -> Document {
     Document::new(&value(custom_resources))
 }
 

@@ -142,11 +142,6 @@ pub(crate) fn start(context: &mut Context<'_, '_>) -> Box<dyn Guest> {
     Box::new(Ended { stdout, stderr, code })
 }
 
-/// `crictl COMMAND`, for the commands that need no time.
-pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
-    run(context, false).map_or_else(|error| report(&error, context), |_| 0)
-}
-
 /// Prints an error, and returns its exit code.
 fn report(error: &Error, context: &mut Context<'_, '_>) -> i32 {
     if let Error::Usage { text, help } = error {

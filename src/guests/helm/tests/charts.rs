@@ -155,7 +155,12 @@ fn a_new_chart_can_be_linted_packed_and_rendered() {
 #[test]
 fn every_command_has_help() {
     let mut console = Console::new();
-    for command in crate::completions(&[], "") {
+    let help = console.run("helm --help");
+    let listed = help.lines().skip_while(|line| *line != "Available Commands:").skip(1);
+    let commands = Vec::from_iter(listed.map_while(|line| line.split_whitespace().next()));
+    assert!(commands.len() > 10, "{help}");
+
+    for command in commands {
         assert!(
             console
                 .run(&format!("helm {command} --help"))
@@ -163,7 +168,6 @@ fn every_command_has_help() {
         );
     }
 
-    assert_eq!(crate::completions(&["repo".to_owned()], "r"), ["remove"]);
     assert_snapshot!(console.run("helm help rollback"));
 }
 

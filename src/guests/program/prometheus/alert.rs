@@ -70,7 +70,8 @@ pub struct Alerts {
 
 impl Alerts {
     /// Resolved alerts first, then active ones.
-    pub fn instances(&self) -> impl Iterator<Item = &AlertInstance> {
+    #[cfg(test)]
+    pub(crate) fn instances(&self) -> impl Iterator<Item = &AlertInstance> {
         self.resolved.iter().chain(self.active.values())
     }
 
@@ -81,7 +82,7 @@ impl Alerts {
 
     /// Applies the result of a rule evaluation. Returns the alerts that started firing or were
     /// resolved.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         rule: &Rule,
         result: Vec<(Labels, f64)>,
@@ -134,7 +135,7 @@ impl Alerts {
     }
 
     /// Resolves alerts whose rule was removed. Returns those that had fired.
-    pub fn retain_rules(&mut self, rules: &[Rule], now: SimTime) -> Vec<AlertInstance> {
+    pub(crate) fn retain_rules(&mut self, rules: &[Rule], now: SimTime) -> Vec<AlertInstance> {
         let mut gone: Vec<Key> = self.active.keys().cloned().collect();
         gone.retain(|key| !rules.iter().any(|rule| rule.is_alert && rule.name == key.rule));
         gone.iter().filter_map(|key| self.resolve(key, now)).collect()

@@ -20,7 +20,7 @@ const TOP_COUNT: usize = 10;
 impl Monitor {
     /// Returns status and body, or `None` for an unknown path.
     #[must_use]
-    pub fn handle_http(&self, path: &str, now: SimTime) -> Option<(u16, String)> {
+    pub(crate) fn handle_http(&self, path: &str, now: SimTime) -> Option<(u16, String)> {
         let (path, query) = split_target(path);
         match path {
             "/-/healthy" => Some((200, "Prometheus Server is Healthy.\n".into())),
@@ -67,7 +67,7 @@ impl Monitor {
     }
 
     /// `promtool query instant`.
-    pub fn promtool_query(&self, query: &str, now: SimTime) -> Result<String, String> {
+    pub(crate) fn promtool_query(&self, query: &str, now: SimTime) -> Result<String, String> {
         let at = format_unix_seconds(now);
         Ok(match self.query(query, now)? {
             Value::Scalar(value) => format!("scalar: {value} @[{at}]\n"),
@@ -104,7 +104,7 @@ fn largest(mut counts: Vec<(&str, usize)>) -> Json {
 
 /// `http_requests_total{code="200", service="shop"}`.
 #[must_use]
-pub fn format_series(labels: &Labels) -> String {
+pub(crate) fn format_series(labels: &Labels) -> String {
     let name = labels.get(NAME).map_or("", |name| &**name);
     let others = labels
         .iter()

@@ -260,7 +260,7 @@ impl Relabel {
 }
 
 /// The rules of all groups of a rule file, in their order.
-pub fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
+pub(crate) fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
     let file: RuleFile = parse_yaml(name, text)?;
     file.groups.into_iter().flat_map(|group| group.rules).map(RuleText::into_rule).collect()
 }

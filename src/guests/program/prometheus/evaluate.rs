@@ -19,7 +19,7 @@ pub enum Value {
 impl Value {
     /// A scalar becomes one series without labels.
     #[must_use]
-    pub fn into_vector(self) -> Vec<(Labels, f64)> {
+    pub(crate) fn into_vector(self) -> Vec<(Labels, f64)> {
         match self {
             Self::Scalar(value) => vec![(Labels::new(), value)],
             Self::Vector(all) => all,

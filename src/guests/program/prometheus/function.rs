@@ -25,19 +25,19 @@ const FUNCTIONS: [(&str, bool); 15] = [
 ];
 
 #[must_use]
-pub fn is_known(name: &str) -> bool {
+pub(crate) fn is_known(name: &str) -> bool {
     FUNCTIONS.iter().any(|(known, _)| *known == name)
 }
 
 /// Whether the function takes a range vector.
 #[must_use]
-pub fn takes_range(name: &str) -> bool {
+pub(crate) fn takes_range(name: &str) -> bool {
     FUNCTIONS.iter().any(|(known, takes)| *known == name && *takes)
 }
 
 /// Applies a range function to one series. `None` if there are too few samples.
 #[must_use]
-pub fn over_time(
+pub(crate) fn over_time(
     name: &str,
     values: &[(SimTime, f64)],
     range: SimDuration,
@@ -108,7 +108,7 @@ fn extrapolated_rate(
 /// `histogram_quantile` over (upper bound, cumulative count) buckets. Source: `bucketQuantile` in
 /// `promql/quantile.go`.
 #[must_use]
-pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
+pub(crate) fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
     buckets.stable_sort_by(|one, two| one.0.total_cmp(&two.0));
     let (last, total) = *buckets.last()?;
     if buckets.len() < 2 || last != f64::INFINITY || total == 0.0 {

@@ -26,7 +26,7 @@ pub enum Query {
 impl Query {
     /// All selectors except those inside `absent`.
     #[must_use]
-    pub fn selectors(&self) -> Vec<&[Matcher]> {
+    pub(crate) fn selectors(&self) -> Vec<&[Matcher]> {
         match self {
             Self::Number(_) => Vec::new(),
             Self::Select(matchers) | Self::Range(matchers, _) => vec![matchers],
@@ -98,14 +98,14 @@ pub enum Operator {
 
 impl Operator {
     #[must_use]
-    pub fn is_comparison(self) -> bool {
+    pub(crate) fn is_comparison(self) -> bool {
         use Operator::{Equal, Greater, GreaterOrEqual, Less, LessOrEqual, NotEqual};
         matches!(self, Equal | NotEqual | Greater | Less | GreaterOrEqual | LessOrEqual)
     }
 
     /// How tightly it binds. Source: `promql/parser/generated_parser.y`.
     #[must_use]
-    pub fn precedence(self) -> u8 {
+    pub(crate) fn precedence(self) -> u8 {
         match self {
             Self::Or => 1,
             Self::And | Self::Unless => 2,

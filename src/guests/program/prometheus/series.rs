@@ -73,7 +73,7 @@ impl Store {
 
     /// The latest value of each matching series.
     #[must_use]
-    pub fn instant_vector(&self, matchers: &[Matcher], now: SimTime) -> Vec<(Labels, f64)> {
+    pub(crate) fn instant_vector(&self, matchers: &[Matcher], now: SimTime) -> Vec<(Labels, f64)> {
         self.matching(matchers)
             .filter_map(|(labels, samples)| Some((labels.clone(), newest(samples, now)?)))
             .collect()
@@ -81,7 +81,7 @@ impl Store {
 
     /// The samples in `(from, now]` of each matching series.
     #[must_use]
-    pub fn range_vector(
+    pub(crate) fn range_vector(
         &self,
         matchers: &[Matcher],
         from: SimTime,

@@ -26,7 +26,7 @@ impl Reply {
     }
 
     /// 1 or 0.
-    pub fn from_bool(flag: bool) -> Self {
+    pub(crate) fn from_bool(flag: bool) -> Self {
         Self::Integer(i64::from(flag))
     }
 
@@ -34,7 +34,7 @@ impl Reply {
         Self::Integer(i64::try_from(count).unwrap_or(i64::MAX))
     }
 
-    pub fn text_or_nil(text: Option<Text>) -> Self {
+    pub(crate) fn text_or_nil(text: Option<Text>) -> Self {
         text.map_or(Self::Nil, Self::Text)
     }
 
@@ -43,7 +43,7 @@ impl Reply {
     }
 
     /// In bytes.
-    pub fn approximate_size(&self) -> usize {
+    pub(crate) fn approximate_size(&self) -> usize {
         match self {
             Self::List(list) => list.iter().map(Self::approximate_size).sum::<usize>() + 8,
             Self::Text(text) | Self::ReceivedStatus(text) => text.len() + 16,
@@ -115,7 +115,7 @@ impl<'b> Reader<'b> {
         Self { bytes, offset: 0 }
     }
 
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.offset >= self.bytes.len()
     }
 
@@ -189,7 +189,7 @@ impl<'b> Reader<'b> {
 }
 
 /// Accepts only the canonical form: no `+`, no leading zeros.
-pub fn parse_integer(text: &[u8]) -> Option<i64> {
+pub(crate) fn parse_integer(text: &[u8]) -> Option<i64> {
     let number: i64 = std::str::from_utf8(text).ok()?.parse().ok()?;
     (number.to_string().as_bytes() == text).then_some(number)
 }

@@ -13,7 +13,7 @@ struct Scope<'e, 'a, 'm> {
 }
 
 impl Expander<'_, '_> {
-    pub fn eval_arithmetic(&mut self, text: &str) -> Result<i64, Pause> {
+    pub(crate) fn eval_arithmetic(&mut self, text: &str) -> Result<i64, Pause> {
         let dialect = self.state.dialect;
         let status = self.state.status_by_dialect(2, 1);
         let mut scope = Scope { expander: self, failure: None };

@@ -131,7 +131,7 @@ pub(crate) fn bash_builtins() -> Vec<&'static str> {
 }
 
 #[must_use]
-pub fn is_special(name: &str) -> bool {
+pub(crate) fn is_special(name: &str) -> bool {
     SPECIAL.contains(&name)
 }
 
@@ -140,7 +140,7 @@ const PREFIXES_MAX: usize = 100;
 
 impl Shell {
     /// Runs the builtin `argv[0]`. Its output is in the outcome, and has not been written yet.
-    pub fn run_builtin(
+    pub(crate) fn run_builtin(
         &mut self,
         argv: &[String],
         host: HostPid,

@@ -232,7 +232,7 @@ impl Shell {
     }
 
     /// Reads until the end of a line; what comes after it stays for the next reader.
-    pub fn step_read(
+    pub(crate) fn step_read(
         &mut self,
         mut request: Box<ReadRequest>,
         host: HostPid,

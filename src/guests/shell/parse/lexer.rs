@@ -52,7 +52,7 @@ const REDIRECTS: [&str; 12] =
     ["&>>", "&>", "<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"];
 
 /// Reserved words, recognized in command position.
-pub const KEYWORDS: [&str; 16] = [
+pub(crate) const KEYWORDS: [&str; 16] = [
     "!", "case", "do", "done", "elif", "else", "esac", "fi", "for", "if", "then", "until", "while",
     "{", "}", "in",
 ];

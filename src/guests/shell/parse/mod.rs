@@ -21,8 +21,8 @@ mod word;
 use std::ops::Range;
 
 pub use error::{SyntaxError, SyntaxErrorKind};
-pub use lexer::KEYWORDS;
-pub use parameter::name_length;
+pub(crate) use lexer::KEYWORDS;
+pub(crate) use parameter::name_length;
 pub(crate) use word::is_name;
 
 use self::lexer::{PendingHeredoc, Token};
@@ -103,12 +103,6 @@ impl<'t> Parser<'t> {
     #[must_use]
     pub fn position(&self) -> (usize, usize) {
         (self.at, self.line)
-    }
-
-    /// Whether nothing but blanks is left.
-    #[must_use]
-    pub fn is_done(&self) -> bool {
-        self.text[self.at..].trim().is_empty()
     }
 
     /// The commands up to the end of the line at which they are complete; `None` at the end of the
@@ -195,18 +189,6 @@ impl<'t> Parser<'t> {
             start
         };
         self.text[start..].split('\n').next().unwrap_or_default().to_owned()
-    }
-}
-
-/// Like [`parse`], for input that may continue: an unterminated here-document counts as incomplete.
-pub fn parse_partial(text: &str, dialect: Dialect) -> ParseResult<List> {
-    let mut parser = Parser::new(text, 0, 1, dialect);
-    while parser.next_line()?.is_some() {}
-    // The only warning is that of a here-document without its end.
-    if parser.warnings.is_empty() {
-        parse(text, dialect)
-    } else {
-        Err(parser.error(SyntaxErrorKind::UnexpectedEof(None)))
     }
 }
 

@@ -272,7 +272,7 @@ impl Parser<'_> {
 
 /// The length of the variable name at the start of `text`; 0 if there is none.
 #[must_use]
-pub fn name_length(text: &str) -> usize {
+pub(crate) fn name_length(text: &str) -> usize {
     let length = name_tail_length(text);
     if is_name(&text[..length]) { length } else { 0 }
 }

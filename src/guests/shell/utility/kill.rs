@@ -18,7 +18,7 @@ fn dialect(context: &Context<'_, '_>) -> Dialect {
 }
 
 /// Sends a signal to processes of the same namespace; a negative number means a process group.
-pub fn kill(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn kill(context: &mut Context<'_, '_>) -> i32 {
     // `None` after an invalid name; `Some(None)` for signal 0.
     let mut signal = Some(Some(Signal::Term));
     let mut operands: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();

@@ -41,7 +41,7 @@ struct Printf<'a> {
 }
 
 /// `printf [-v name] format [argument…]`: the format is used again until the arguments are used up.
-pub fn printf(context: &mut Context<'_, '_>) -> i32 {
+pub(crate) fn printf(context: &mut Context<'_, '_>) -> i32 {
     let kind = match (context.shell, context.flavour) {
         (Some(Dialect::Dash), _) => Implementation::Dash,
         (Some(Dialect::Ash), _) | (None, Flavour::Busybox) => Implementation::Busybox,

@@ -228,7 +228,7 @@ fn is_binary(operator: &str) -> bool {
 ///
 /// # Errors
 /// The operand that is not an integer.
-pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
+pub(crate) fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
     Ok(match operator {
         "=" | "==" => left == right,
         "!=" => left != right,
@@ -250,7 +250,7 @@ fn number(word: &str) -> Result<i64, String> {
 }
 
 /// Evaluates a unary string or file test; `None` if the operator is unknown.
-pub fn unary(
+pub(crate) fn unary(
     operator: &str,
     operand: &str,
     host: HostPid,

@@ -44,7 +44,7 @@ const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
 
 /// A running network tool that asks one question: a lookup, `conntrack` or busybox's `wget`.
 #[derive(Clone, Debug)]
-pub struct NetTool {
+pub(crate) struct NetTool {
     tool: Tool,
     /// The host, or the name to look up.
     name: String,
@@ -121,7 +121,7 @@ pub(super) fn start_netcat(context: &mut Context<'_, '_>) -> Result<Box<dyn Gues
 }
 
 impl NetTool {
-    pub fn new(
+    pub(crate) fn new(
         argv: &[String],
         flavour: Flavour,
         host: HostPid,

@@ -45,7 +45,7 @@ fn key(class_code: &str, lesson: &str) -> String {
 
 impl Demonstrations {
     /// The names of the lessons that have one in this class, the latest first.
-    pub fn lessons(&self, class_code: &str) -> Vec<String> {
+    pub(crate) fn lessons(&self, class_code: &str) -> Vec<String> {
         let open = self.open.iter().map(|it| it.key.clone());
         let parked = self.parked.iter().map(|it| it.key.clone());
         let stored = self.store.iter().flat_map(|store| store.lessons());

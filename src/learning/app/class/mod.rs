@@ -97,7 +97,7 @@ impl ClassLink {
     }
 
     /// By the server's clock, in the exam of the seat or of the one that the teacher has opened.
-    pub fn time_left(&self) -> Option<SimDuration> {
+    pub(crate) fn time_left(&self) -> Option<SimDuration> {
         match &self.role {
             Role::Seat(seat) => Countdown::of(&seat.client).map(|countdown| countdown.left),
             Role::Teacher(teacher) => {
@@ -115,7 +115,7 @@ impl ClassLink {
         }
     }
 
-    pub fn blackboard(&self) -> &BlackboardCopy {
+    pub(crate) fn blackboard(&self) -> &BlackboardCopy {
         match &self.role {
             Role::Seat(seat) => seat.client.blackboard(),
             Role::Teacher(teacher) => teacher.client.blackboard(),

@@ -10,7 +10,8 @@ use super::scene::{Role, Scene};
 use crate::lab::state::LabCommand;
 use crate::lab::words;
 
-pub use super::scaling::{ScaleChoice, scale, scale_choices, scale_label};
+pub(crate) use super::scaling::scale_choices;
+pub use super::scaling::{scale, scale_label};
 
 /// In a larger cluster, an action is checked only when the user chooses it.
 pub(crate) const CHECKED_PODS_MAX: usize = 300;

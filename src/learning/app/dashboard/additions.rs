@@ -37,7 +37,7 @@ impl Addition {
 
     /// Those of which the application has none.
     #[must_use]
-    pub fn missing(scene: &Scene<'_>) -> Vec<Self> {
+    pub(crate) fn missing(scene: &Scene<'_>) -> Vec<Self> {
         let is_missing = |addition: &Self| {
             scene.cluster.count_of(addition.kind()) == 0 && addition.is_offered(scene)
         };
@@ -46,7 +46,7 @@ impl Addition {
 
     /// The one that gives a failure what it lacks.
     #[must_use]
-    pub fn for_need(scene: &Scene<'_>, need: Need) -> Option<Self> {
+    pub(crate) fn for_need(scene: &Scene<'_>, need: Need) -> Option<Self> {
         let addition = match need {
             Need::Quota => Self::Quota,
             Need::Claim => Self::Claim,
@@ -81,7 +81,7 @@ impl Addition {
 
     /// Its row in the menu.
     #[must_use]
-    pub fn label(self, scene: &Scene<'_>) -> String {
+    pub(crate) fn label(self, scene: &Scene<'_>) -> String {
         scene.context.text(match self {
             Self::Quota => "dashboard-add-quota",
             Self::Claim => "dashboard-add-claim",

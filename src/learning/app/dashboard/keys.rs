@@ -80,7 +80,7 @@ fn plain(name: &str, hint: &'static str) -> Key {
 
 /// The footer of one of the dashboard's tabs, the most useful keys first.
 #[must_use]
-pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
+pub(crate) fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
     let symbols = context.symbols;
     let (up_down, left_right) = (symbols.pick("↑↓", "up/down"), symbols.pick("←→", "left/right"));
     let session = context.session();
@@ -161,7 +161,7 @@ pub fn footer(context: &Context<'_>, screen: ScreenName) -> Vec<Key> {
 
 /// The footer while the shell has the focus and waits for a command.
 #[must_use]
-pub fn in_shell(context: &Context<'_>) -> Vec<Key> {
+pub(crate) fn in_shell(context: &Context<'_>) -> Vec<Key> {
     vec![
         Key::new("esc", "dashboard-key-cluster", Some(Target::Key(Action::Back))),
         plain(context.symbols.pick("↑", "up"), "dashboard-key-history"),
@@ -170,13 +170,13 @@ pub fn in_shell(context: &Context<'_>) -> Vec<Key> {
 }
 
 #[must_use]
-pub fn quit() -> Key {
+pub(crate) fn quit() -> Key {
     command("q", "key-quit", Command::Leave)
 }
 
 /// The help overlay.
 #[must_use]
-pub fn groups(context: &Context<'_>) -> Vec<Group> {
+pub(crate) fn groups(context: &Context<'_>) -> Vec<Group> {
     let group = |title, keys: &[(&str, &'static str)]| Group {
         title: context.text(title),
         keys: keys.iter().map(|(name, hint)| plain(name, hint)).collect(),

@@ -45,14 +45,14 @@ pub fn scale_label(scene: &Scene<'_>) -> Option<(&'static str, String)> {
 }
 
 /// One direction of scaling, for the faces that offer each on its own.
-pub struct ScaleChoice {
+pub(crate) struct ScaleChoice {
     pub key: &'static str,
     pub is_up: bool,
     pub label: String,
 }
 
 #[must_use]
-pub fn scale_choices(scene: &Scene<'_>) -> Vec<ScaleChoice> {
+pub(crate) fn scale_choices(scene: &Scene<'_>) -> Vec<ScaleChoice> {
     let ids: &[&str] = match target(scene) {
         Some(Target::Replicas(_)) => &["dashboard-scale-up", "dashboard-scale-down"],
         Some(Target::Limit(..)) => &["dashboard-raise-limit", "dashboard-lower-limit"],

@@ -170,7 +170,7 @@ impl<'a> Scene<'a> {
     }
 
     #[must_use]
-    pub fn role(&self, key: &ObjectKey) -> Role {
+    pub(crate) fn role(&self, key: &ObjectKey) -> Role {
         match key.kind {
             Kind::Pod => Role::Pod,
             Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet => {
@@ -244,7 +244,7 @@ impl<'a> Scene<'a> {
 
     /// Whether a machine is powered off or disconnected.
     #[must_use]
-    pub fn is_silent(&self, machine: &str) -> bool {
+    pub(crate) fn is_silent(&self, machine: &str) -> bool {
         !self.cluster.is_on(machine) || self.cluster.is_partitioned(machine)
     }
 

@@ -3,7 +3,6 @@
 
 pub mod assessment;
 mod background;
-pub mod completion;
 pub mod ending;
 pub mod exam_report;
 pub mod here_document;

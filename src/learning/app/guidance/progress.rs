@@ -18,7 +18,7 @@ impl Progress {
     }
 
     /// `None` unless the lesson is a card of the review.
-    pub fn of_review(context: &Context<'_>, lesson: &Lesson) -> Option<Self> {
+    pub(crate) fn of_review(context: &Context<'_>, lesson: &Lesson) -> Option<Self> {
         let draw = CardDraw::of(lesson.scenario()).filter(|it| it.skips.is_none())?;
         let review = &context.lesson_list.review;
         let standing = review.standing();

@@ -18,7 +18,7 @@ pub fn is_cause_secret(session: &Session) -> bool {
 
 /// Whether the learner is looking for a cause that the screen could give away.
 /// A step that is done keeps the secret of the next.
-pub fn is_puzzle(lesson: &Lesson) -> bool {
+pub(crate) fn is_puzzle(lesson: &Lesson) -> bool {
     let step = lesson.shown() + usize::from(lesson.is_behind());
     let staging = Staging::of(lesson.scenario(), step);
     staging.is_some_and(|it| it.puzzle == Some(true)) && !lesson.is_finished()

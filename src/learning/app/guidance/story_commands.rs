@@ -259,7 +259,7 @@ fn is_only_a_name(line: &str) -> bool {
 
 /// The index of the first command that begins with `typed` and is still to be run.
 #[must_use]
-pub fn next(context: &Context<'_>, typed: &str) -> Option<usize> {
+pub(crate) fn next(context: &Context<'_>, typed: &str) -> Option<usize> {
     if let Some(commands) = of_page(context) {
         return commands.iter().position(|command| extends(command, typed));
     }

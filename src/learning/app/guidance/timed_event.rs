@@ -20,7 +20,7 @@ const LINGERING: SimDuration = SimDuration::from_secs(30);
 
 /// Whether the lab has to record the cluster. A data centre is too large, and has its own view.
 #[must_use]
-pub fn is_recorded(session: &Session) -> bool {
+pub(crate) fn is_recorded(session: &Session) -> bool {
     pause::is_event_shown(session.present_lesson()) && session.cluster().hall().is_none()
 }
 

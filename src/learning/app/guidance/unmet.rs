@@ -30,7 +30,7 @@ pub fn has_settled(context: &Context<'_>, lesson: &Lesson, step: usize) -> bool 
 }
 
 /// [`Lesson::unmet`] as one line of Markdown.
-pub fn sentence(context: &Context<'_>, lesson: &Lesson, step: usize) -> Option<String> {
+pub(crate) fn sentence(context: &Context<'_>, lesson: &Lesson, step: usize) -> Option<String> {
     if is_checking_again(lesson, step) {
         return Some(context.text("goal-checking-again"));
     }

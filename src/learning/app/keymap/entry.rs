@@ -42,7 +42,7 @@ pub struct Entry {
 impl Entry {
     /// Whether the key has this meaning on `screen`.
     #[must_use]
-    pub fn holds_on(&self, screen: ScreenName) -> bool {
+    pub(crate) fn holds_on(&self, screen: ScreenName) -> bool {
         self.scope.holds(self.chord, screen)
     }
 }

@@ -22,6 +22,7 @@ mod typing;
 
 pub use chord::{Chord, Ctrl};
 pub use entry::{Danger, Entry, Scope};
-pub use screen_groups::is_base;
-pub use table::{action, entries, has_prompt, is_of_the_past, on};
+pub(crate) use screen_groups::is_base;
+pub(crate) use table::is_of_the_past;
+pub use table::{action, has_prompt, on};
 pub use topic::{Topic, topic_of};

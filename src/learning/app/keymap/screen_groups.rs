@@ -95,6 +95,6 @@ pub(super) fn is_list(screen: ScreenName) -> bool {
 }
 
 #[must_use]
-pub fn is_base(screen: ScreenName) -> bool {
+pub(crate) fn is_base(screen: ScreenName) -> bool {
     BASES.contains(&screen)
 }

@@ -10,7 +10,7 @@ use crate::key::{KeyCode, KeyEvent};
 use crate::screen_name::ScreenName;
 
 #[must_use]
-pub fn entries() -> Vec<Entry> {
+pub(crate) fn entries() -> Vec<Entry> {
     let mut all = Vec::new();
     all.extend(lists::home());
     all.extend(lists::roster());
@@ -55,7 +55,7 @@ pub fn has_prompt(screen: ScreenName) -> bool {
 
 /// Whether an action is useful while the past is viewed; the footer shows it first then.
 #[must_use]
-pub fn is_of_the_past(action: &Action) -> bool {
+pub(crate) fn is_of_the_past(action: &Action) -> bool {
     let time = [
         Action::PreviousAction,
         Action::ScrubBack,

@@ -15,22 +15,6 @@ pub enum Topic {
     Moving,
 }
 
-impl Topic {
-    pub const ALL: [Self; 5] = [Self::Here, Self::Selected, Self::Time, Self::Views, Self::Moving];
-
-    /// The text id of the caption.
-    #[must_use]
-    pub fn caption(self) -> &'static str {
-        match self {
-            Self::Here => "help-keys",
-            Self::Selected => "help-chosen",
-            Self::Time => "help-time",
-            Self::Views => "help-views",
-            Self::Moving => "help-moving",
-        }
-    }
-}
-
 /// The section of the help that lists the key of an action.
 #[must_use]
 pub fn topic_of(action: &Action) -> Topic {

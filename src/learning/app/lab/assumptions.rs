@@ -74,7 +74,7 @@ pub fn sentences(locale: &Locale, cluster: &Cluster) -> Vec<String> {
 
 /// One sentence with the assumptions about placeholders that have shaped an outcome.
 #[must_use]
-pub fn of_result(locale: &Locale, outcome: &Outcome) -> Option<Sentence> {
+pub(crate) fn of_result(locale: &Locale, outcome: &Outcome) -> Option<Sentence> {
     named(locale, outcome.assumptions.iter())
 }
 
@@ -108,7 +108,7 @@ pub(super) fn named<'a>(
 }
 
 /// What podlab cannot tell about an outcome.
-pub fn unknowns(locale: &Locale, outcome: &Outcome) -> impl Iterator<Item = Sentence> {
+pub(crate) fn unknowns(locale: &Locale, outcome: &Outcome) -> impl Iterator<Item = Sentence> {
     outcome.assumptions.iter().filter_map(|assumption| {
         let text = match assumption {
             Assumption::NoHandler { workload } => {

@@ -111,7 +111,7 @@ pub fn is_won(lesson: &Lesson) -> bool {
 }
 
 #[must_use]
-pub fn pane(context: &Context<'_>, active: &ActiveSession, view: &BoardView) -> Pane {
+pub(crate) fn pane(context: &Context<'_>, active: &ActiveSession, view: &BoardView) -> Pane {
     let (locale, session) = (context.locale, &active.session);
     let lesson = session.lesson();
     let is_checking = board::is_checking(lesson);

@@ -65,7 +65,7 @@ pub fn is_played(session: &Session) -> bool {
 
 /// That of a file which the learner has left in an attempt, and which could not be played.
 #[must_use]
-pub fn earlier_mistake(session: &Session, locale: &Locale) -> Option<Mistake> {
+pub(crate) fn earlier_mistake(session: &Session, locale: &Locale) -> Option<Mistake> {
     if !is_stepless(session.scenario()) {
         return None;
     }

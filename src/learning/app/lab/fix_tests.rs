@@ -74,14 +74,14 @@ impl FixTests {
 
     /// `None` until its rows have started.
     #[must_use]
-    pub fn comparison(&self, live: &LiveRun) -> Option<&Comparison> {
+    pub(crate) fn comparison(&self, live: &LiveRun) -> Option<&Comparison> {
         let Stage::Comparing(comparison, _) = self.stage(live)? else { return None };
         Some(comparison)
     }
 
     /// Whether the latest failure has fixes whose results are not all known.
     #[must_use]
-    pub fn is_incomplete(&self, live: &LiveRun) -> bool {
+    pub(crate) fn is_incomplete(&self, live: &LiveRun) -> bool {
         match self.stage(live) {
             None => plan(live).is_some(),
             Some(Stage::Baseline(_)) => true,
@@ -92,7 +92,7 @@ impl FixTests {
 
     /// The complete comparison, however long that takes.
     #[must_use]
-    pub fn finished(&self, live: &LiveRun, scenario: &Arc<Scenario>) -> Option<Comparison> {
+    pub(crate) fn finished(&self, live: &LiveRun, scenario: &Arc<Scenario>) -> Option<Comparison> {
         match self.comparison(live) {
             Some(comparison) => Some(comparison.clone().finish()),
             None => Some(baseline(live, scenario)?.into_comparison().ok()?.finish()),

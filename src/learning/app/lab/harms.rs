@@ -9,7 +9,7 @@ use crate::locale::Locale;
 
 /// `web had no ready Pod for 2 s.`
 #[must_use]
-pub fn sentence(locale: &Locale, harm: &Harm) -> String {
+pub(crate) fn sentence(locale: &Locale, harm: &Harm) -> String {
     text(locale, "harm", harm)
 }
 
@@ -45,7 +45,7 @@ pub fn name(kind: &HarmKind) -> &'static str {
 
 /// Those that a reader has not got elsewhere: lost requests and the ending have places of their own,
 /// and the Service of a workload without a ready Pod leads nowhere as a matter of course.
-pub fn notable(outcome: &Outcome) -> impl Iterator<Item = &Harm> {
+pub(crate) fn notable(outcome: &Outcome) -> impl Iterator<Item = &Harm> {
     // Each client has its own latency, but the sentence names no client.
     let slowest =
         outcome.harms.iter().filter(|harm| matches!(harm.kind, HarmKind::Slow { .. })).max();

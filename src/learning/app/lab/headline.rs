@@ -89,7 +89,7 @@ fn result(
 
 /// The same for a place without a list of facts, so it includes what delayed the stop of a Pod.
 #[must_use]
-pub fn explained(
+pub(crate) fn explained(
     locale: &Locale,
     plan: Option<&Plan>,
     account: &Account,
@@ -130,7 +130,7 @@ fn longest(mut harms: Vec<&Harm>) -> Vec<&Harm> {
 
 /// Whether the chart or the headline shows this fact already.
 #[must_use]
-pub fn is_shown_elsewhere(fact: &Fact) -> bool {
+pub(crate) fn is_shown_elsewhere(fact: &Fact) -> bool {
     matches!(
         fact,
         Fact::PowerOff {}

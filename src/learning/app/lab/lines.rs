@@ -65,7 +65,12 @@ impl Line {
 
     /// What a failure says of itself, unless the first of the `following` lines says the same.
     #[must_use]
-    pub fn opening(locale: &Locale, plan: &Plan, at: SimTime, following: &[Self]) -> Vec<Self> {
+    pub(crate) fn opening(
+        locale: &Locale,
+        plan: &Plan,
+        at: SimTime,
+        following: &[Self],
+    ) -> Vec<Self> {
         let mut lines = Vec::new();
         let text = words::say(locale, plan);
         if following.iter().all(|line| line.sentence().text != text) {

@@ -50,7 +50,7 @@ pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Vec
 
 /// How often a load calls what, and from where.
 #[must_use]
-pub fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> String {
+pub(crate) fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> String {
     let spec = &load.spec;
     let (scheme, usual_port) = if spec.is_secure { ("https", 443) } else { ("http", 80) };
     let port = if spec.port == usual_port { String::new() } else { format!(":{}", spec.port) };

@@ -54,7 +54,7 @@ impl Sentence {
 impl Moment {
     /// When the picture shows it: what a process does takes a moment to reach the API.
     #[must_use]
-    pub fn seen_at(&self) -> SimTime {
+    pub(crate) fn seen_at(&self) -> SimTime {
         self.at + SimDuration::from_millis(50)
     }
 
@@ -72,7 +72,7 @@ impl Moment {
 impl Report {
     /// The index of the last moment that the picture shows at this time.
     #[must_use]
-    pub fn moment_at(&self, at: SimTime) -> Option<usize> {
+    pub(crate) fn moment_at(&self, at: SimTime) -> Option<usize> {
         self.moments.iter().rposition(|moment| moment.seen_at() <= at)
     }
 
@@ -83,7 +83,7 @@ impl Report {
 
     /// `zero` is the instant that is `0:00`.
     #[must_use]
-    pub fn on_clock(
+    pub(crate) fn on_clock(
         locale: &Locale,
         plan: Option<&Plan>,
         account: &Account,

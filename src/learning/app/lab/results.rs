@@ -69,7 +69,7 @@ pub fn say(locale: &Locale, programme: &Programme, item: &Item) -> Option<String
 
 /// The first points of the debrief, unless a class withholds it.
 #[must_use]
-pub fn takeaways(locale: &Locale, programme: &Programme) -> Vec<String> {
+pub(crate) fn takeaways(locale: &Locale, programme: &Programme) -> Vec<String> {
     let debrief = &programme.scenario.spec().debrief;
     if is_withheld(debrief) { Vec::new() } else { narration::takeaways(locale.read(debrief)) }
 }

@@ -17,7 +17,7 @@ const LAST_RUNS_MAX: usize = 5;
 
 /// `None` until the last failure has been run twice.
 #[must_use]
-pub fn chart(locale: &Locale, runs: &Runs, plan: &Plan) -> Option<Chart> {
+pub(crate) fn chart(locale: &Locale, runs: &Runs, plan: &Plan) -> Option<Chart> {
     let RunTable { cost, rows } = runs.table(&plan.failure.name).filter(|it| it.rows.len() > 1)?;
     let longest = rows.iter().map(|row| row.size).fold(1, u64::max);
 

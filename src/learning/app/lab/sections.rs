@@ -32,7 +32,7 @@ pub enum Happening<'p> {
 
 /// All entries, also those that have not begun.
 #[must_use]
-pub fn entries(programme: &Programme) -> Vec<Entry<'_>> {
+pub(crate) fn entries(programme: &Programme) -> Vec<Entry<'_>> {
     let mut numbers = 1..;
     let entries = programme.items.iter().map(|item| {
         // A `kubectl get` that fails during an outage shows that outage, and is none itself.

@@ -272,7 +272,7 @@ impl Lab {
     }
 
     /// Stops skipping and repairing, because the history has been rewound.
-    pub fn cancel(&mut self) {
+    pub(crate) fn cancel(&mut self) {
         (self.skip, self.repairs, self.protection) = (None, Repairs::default(), None);
         (self.skipped_from, self.chosen_row) = (None, None);
     }

@@ -2,8 +2,6 @@
 
 use schemars::JsonSchema;
 use serde::Serialize;
-use textwrap::Options;
-use textwrap::WordSplitter::NoHyphenation;
 
 use super::report::Sentence;
 use crate::symbols::Meaning;
@@ -98,8 +96,12 @@ impl Table {
 }
 
 fn wrapped(text: &str, columns: usize) -> Vec<String> {
-    let words = Vec::from_iter(text.split_whitespace()).join(" ");
-    let options = Options::new(columns).break_words(false).word_splitter(NoHyphenation);
-    let lines = textwrap::wrap(&words, options).into_iter().filter(|line| !line.is_empty());
-    lines.map(String::from).collect()
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(last) if width(last) + width(word) < columns => last.extend([" ", word]),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
 }

@@ -166,7 +166,7 @@ pub fn suggested(locale: &Locale, played: &Programme, settled: &Cluster) -> Vec<
 
 /// The baseline, the file's own variants, and the suggestions that have helped.
 #[must_use]
-pub fn shown(variants: &Variants) -> Vec<&Column> {
+pub(crate) fn shown(variants: &Variants) -> Vec<&Column> {
     let own = variants.columns.iter().filter(|column| !column.is_suggested);
     own.chain(variants.helpful()).collect()
 }
@@ -233,7 +233,7 @@ fn table(locale: &Locale, played: &Programme, set_ups: &[SetUp<'_>], wanted: Row
 
 /// Only the costs of the whole run, which can be compared whatever the timelines are.
 #[must_use]
-pub fn table_of_totals(locale: &Locale, set_ups: &[SetUp<'_>]) -> Table {
+pub(crate) fn table_of_totals(locale: &Locale, set_ups: &[SetUp<'_>]) -> Table {
     let mut sheet = Sheet { locale, set_ups, wanted: Rows::All, rows: Vec::new() };
     for cost in Cost::ALL {
         sheet.add_cost(cost, cost == Cost::Lost, &whole);

@@ -57,7 +57,7 @@ pub fn conclusion(locale: &Locale, run: &RunVerdict<'_>) -> Option<Sentence> {
 }
 
 #[must_use]
-pub fn sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
+pub(crate) fn sentence(locale: &Locale, verdict: &Verdict) -> Sentence {
     let expected = expectation(locale, verdict);
     let text = match verdict.measured {
         Ok(figure) => {
@@ -112,7 +112,7 @@ fn reason_id(reason: Unmeasured) -> &'static str {
 }
 
 #[must_use]
-pub fn mishap(locale: &Locale, mishap: &Mishap) -> Sentence {
+pub(crate) fn mishap(locale: &Locale, mishap: &Mishap) -> Sentence {
     let id = format!("mishap-{}", mishap_name(mishap));
     let text = match mishap {
         Mishap::CommandFailed { line, exit_code } => {
@@ -169,7 +169,7 @@ pub(super) fn doubt(locale: &Locale, doubt: &Doubt) -> String {
 
 /// Returns a sentence for each part of the file that may not have tested what its author meant.
 #[must_use]
-pub fn warnings(locale: &Locale, run: &RunVerdict<'_>) -> Vec<Sentence> {
+pub(crate) fn warnings(locale: &Locale, run: &RunVerdict<'_>) -> Vec<Sentence> {
     let sentences = run.cases.iter().filter_map(|case| match &case.kind {
         CaseKind::Warning(own) => Some(warning(locale, own, case.item)),
         _ => None,

@@ -19,7 +19,7 @@ pub fn time(locale: &Locale, span: SimDuration) -> String {
 
 /// The same with tenths below a second, such as `0.2s`.
 #[must_use]
-pub fn measured_time(locale: &Locale, span: SimDuration) -> String {
+pub(crate) fn measured_time(locale: &Locale, span: SimDuration) -> String {
     match span.as_millis().div_ceil(100) {
         tenths @ ..10 => locale.sentence("lab-seconds", &[("seconds", &format!("0.{tenths}"))]),
         _ => time(locale, span),
@@ -28,7 +28,7 @@ pub fn measured_time(locale: &Locale, span: SimDuration) -> String {
 
 /// What a failure does. That includes what the manifests lack for a demonstration.
 #[must_use]
-pub fn say(locale: &Locale, plan: &Plan) -> String {
+pub(crate) fn say(locale: &Locale, plan: &Plan) -> String {
     let text = plan.fill(locale.read(&plan.failure.say));
     if let Some(masters) = plan.masters_off().filter(|_| plan.failure.name == "quorum-lost") {
         let values = [
@@ -87,7 +87,7 @@ pub fn target(key: &ObjectKey) -> String {
 
 /// The name of a lane, and the subject of a line. That of the timeline is empty.
 #[must_use]
-pub fn who(locale: &Locale, who: &Who) -> String {
+pub(crate) fn who(locale: &Locale, who: &Who) -> String {
     let placed = |key: &ObjectKey, name: String| match &*key.namespace {
         "default" | "kube-system" => name,
         namespace => format!("{namespace}/{name}"),
@@ -127,7 +127,7 @@ fn pod(name: &str, workload: &ObjectKey) -> String {
 }
 
 #[must_use]
-pub fn machine(locale: &Locale, machine: Machine) -> String {
+pub(crate) fn machine(locale: &Locale, machine: Machine) -> String {
     locale.sentence("lane-machine", &[("state", machine.name())])
 }
 

@@ -60,7 +60,7 @@ impl<'s> FileCheck<'s> {
 
     /// A page has hidden the private values in each of its texts.
     #[must_use]
-    pub fn report(path: &str, page: Page<'_>) -> OutgoingFile {
+    pub(crate) fn report(path: &str, page: Page<'_>) -> OutgoingFile {
         OutgoingFile::unchanged(path, page.into_file(None).as_bytes())
     }
 
@@ -80,7 +80,7 @@ impl<'s> FileCheck<'s> {
 
     /// For the open experiment, as the user has edited it. What they have added stays.
     #[must_use]
-    pub fn edited_experiment(
+    pub(crate) fn edited_experiment(
         &self,
         path: &str,
         text: &str,

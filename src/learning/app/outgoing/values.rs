@@ -114,7 +114,7 @@ impl PrivateValues {
 
     /// Like [`Self::of_run`], with all that the user has brought into the session.
     #[must_use]
-    pub fn of_session(session: &Session, start: &Cluster) -> Self {
+    pub(crate) fn of_session(session: &Session, start: &Cluster) -> Self {
         let typed = typed_lines(session);
         let mut material = Material::in_scenario(session.scenario(), &typed);
         material.add_cluster(start);
@@ -187,7 +187,7 @@ impl PrivateValues {
 
     /// Returns a text of a report without the values, their pieces, and whatever looks encoded.
     #[must_use]
-    pub fn hide(&self, text: &str) -> String {
+    pub(crate) fn hide(&self, text: &str) -> String {
         if self.search.is_empty() {
             return text.to_owned();
         }

@@ -34,7 +34,7 @@ const IGNORED_KINDS: &[Kind] = &[
 
 /// The shortest name of an object: Pods without their kind, and no namespace if it is that of the
 /// context.
-pub fn short_name(key: &ObjectKey, cluster: &Cluster) -> String {
+pub(crate) fn short_name(key: &ObjectKey, cluster: &Cluster) -> String {
     let kind = if key.kind == Kind::Pod {
         String::new()
     } else {

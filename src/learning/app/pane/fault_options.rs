@@ -36,7 +36,7 @@ pub struct FaultOption {
 }
 
 impl FaultOption {
-    pub fn fault(fault: Fault, target: impl ToString) -> Self {
+    pub(crate) fn fault(fault: Fault, target: impl ToString) -> Self {
         Self { fault, target: target.to_string(), is_repair: false }
     }
 
@@ -126,7 +126,7 @@ impl FaultRow {
 
 /// The faults and repairs that a cluster has had, the latest first.
 #[must_use]
-pub fn history(cluster: &Cluster) -> Vec<Fault> {
+pub(crate) fn history(cluster: &Cluster) -> Vec<Fault> {
     let trace = cluster.trace();
     trace.iter().rev().filter_map(|(id, _)| trace.detail::<Fault>(id)).cloned().collect()
 }
@@ -134,7 +134,7 @@ pub fn history(cluster: &Cluster) -> Vec<Fault> {
 /// Whether there is something for a repair to repair. Most are only offered then, but a disk, a
 /// plugin and a registry do not say that a fault has hit them.
 #[must_use]
-pub fn is_needed(repair: &Fault, history: &[Fault]) -> bool {
+pub(crate) fn is_needed(repair: &Fault, history: &[Fault]) -> bool {
     let mut since = history.iter().take_while(|earlier| *earlier != repair);
     match repair {
         Fault::FreeDisk { node: own } => since.any(|it| matches!(it, Fault::FillDisk { node } | Fault::FillInodes { node } if node == own)),

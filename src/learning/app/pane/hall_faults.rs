@@ -9,7 +9,7 @@ use super::fault_options::FaultOption;
 const LOSS_PERCENT: u32 = 50;
 
 /// The faults of all equipment, and of the servers among `named`.
-pub fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
+pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
     for unit in hall.units() {
         let has_failed = hall.failed.contains(&unit);
         let is_lossy =

@@ -55,7 +55,7 @@ pub fn link_state(
 }
 
 /// With two decimals.
-pub fn millis(micros: u64) -> String {
+pub(crate) fn millis(micros: u64) -> String {
     format!("{}.{:02}", micros / 1_000, micros % 1_000 / 10)
 }
 

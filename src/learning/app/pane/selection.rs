@@ -11,7 +11,7 @@ use crate::topology_item::TopologyItem;
 use crate::wording::status;
 
 /// `web-1  2/2 Running  10.244.1.3`, with the number of restarts if there were any.
-pub fn pod(context: &Context<'_>, pod: &Pod) -> (String, Meaning) {
+pub(crate) fn pod(context: &Context<'_>, pod: &Pod) -> (String, Meaning) {
     let summary = PodSummary::of(pod);
     let mut label = format!(
         "{}  {}/{} {}",

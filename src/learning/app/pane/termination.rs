@@ -48,7 +48,7 @@ pub fn rows(context: &Context<'_>, termination: &PodTermination) -> Vec<Row> {
 }
 
 /// An event in words.
-pub fn sentence(context: &Context<'_>, what: &TerminationEvent) -> (String, Meaning) {
+pub(crate) fn sentence(context: &Context<'_>, what: &TerminationEvent) -> (String, Meaning) {
     match what {
         TerminationEvent::Deleted { by } => {
             (context.sentence("ending-deleted", &[("who", by)]), Meaning::Key)
@@ -116,7 +116,7 @@ pub fn sentence(context: &Context<'_>, what: &TerminationEvent) -> (String, Mean
     }
 }
 
-pub fn event_meaning(event: &TimedEvent<TerminationEvent>, otherwise: Meaning) -> Meaning {
+pub(crate) fn event_meaning(event: &TimedEvent<TerminationEvent>, otherwise: Meaning) -> Meaning {
     match event {
         event if event.is_kill() => Meaning::Bad,
         event if event.is_unhandled_signal() => Meaning::Warning,

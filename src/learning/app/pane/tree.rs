@@ -47,7 +47,7 @@ pub fn state(object: &Object) -> (String, Meaning) {
     }
 }
 
-pub fn ready(ready: i32, wanted: i32) -> (String, Meaning) {
+pub(crate) fn ready(ready: i32, wanted: i32) -> (String, Meaning) {
     let meaning = match (ready, wanted) {
         (0, 0) => Meaning::Gone,
         (ready, wanted) if ready >= wanted => Meaning::Good,

@@ -19,7 +19,7 @@ pub fn notes(look: &Look<'_>, holder: &Holder) -> Vec<Phrase> {
 }
 
 /// `✘ may not list pods in shop`.
-pub fn refusal(look: &Look<'_>, forbidden: &Forbidden, is_unbound: bool) -> Phrase {
+pub(crate) fn refusal(look: &Look<'_>, forbidden: &Forbidden, is_unbound: bool) -> Phrase {
     let short = look.broken(look.may_not(forbidden));
     let long = short.clone().and(Ink::Bad.say(look.refused_scope(forbidden)));
     let reason =
@@ -45,7 +45,7 @@ pub fn rights(look: &Look<'_>, rights: &Rights) -> Vec<Phrase> {
 }
 
 /// `get,list,watch pods`, down to `get+2 pods`.
-pub fn rule(verbs: &[String], resources: &[String]) -> Phrase {
+pub(crate) fn rule(verbs: &[String], resources: &[String]) -> Phrase {
     let with =
         |verbs: String, resources: String| Ink::Good.say(verbs).and(Ink::Plain.say(resources));
     with(verbs.join(","), resources.join(","))

@@ -66,7 +66,7 @@ impl Look<'_> {
             .or(with(short, words::first_of(&peers)))
     }
 
-    pub fn passage(&self, Passage { peer, ports }: &Passage) -> String {
+    pub(crate) fn passage(&self, Passage { peer, ports }: &Passage) -> String {
         let peer = match peer {
             Peer::Anyone => self.word("picture-anyone"),
             Peer::Dns => "DNS".to_owned(),

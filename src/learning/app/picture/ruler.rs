@@ -35,7 +35,7 @@ impl Signal {
     }
 }
 
-pub fn due(picture: &Picture, look: &Look<'_>, signal: &str, at: SimTime) -> String {
+pub(crate) fn due(picture: &Picture, look: &Look<'_>, signal: &str, at: SimTime) -> String {
     let seconds = at.max(picture.now).since(picture.now).as_millis().div_ceil(1_000).to_string();
     look.with("picture-signal-in", &[("signal", signal), ("seconds", &seconds)])
 }

@@ -17,7 +17,7 @@ use crate::guidance::{assessment, secrets, timed_event};
 use crate::topology_item::TopologyItem;
 
 /// Among more Pods, those that the goal names are not looked for.
-pub const PODS_MAX: usize = 200;
+pub(crate) const PODS_MAX: usize = 200;
 
 /// What the learner has chosen keeps its row. It does not grow, so a second click finds it again.
 pub fn picture(

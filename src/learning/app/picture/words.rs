@@ -123,7 +123,7 @@ impl Look<'_> {
 
     /// `served`, `3/s lost` or `all lost`; `None` until a request has ended. It is about the present,
     /// so it has no figure that could be taken for a total.
-    pub fn lost(&self, traffic: Traffic, rate: u64) -> Option<String> {
+    pub(crate) fn lost(&self, traffic: Traffic, rate: u64) -> Option<String> {
         Some(match (traffic.answered, traffic.lost) {
             (0, 0) => return None,
             (0, _) => self.word("picture-all-lost"),
@@ -156,7 +156,7 @@ impl Look<'_> {
         })
     }
 
-    pub fn gap(&self, gap: Gap) -> String {
+    pub(crate) fn gap(&self, gap: Gap) -> String {
         match gap {
             Gap::Missing => self.word("picture-missing"),
             Gap::PicksNoPod => self.word("picture-gap-picks"),

@@ -43,7 +43,7 @@ fn remote_command(line: &str) -> Option<&str> {
 }
 
 /// What has to be added to `typed` to make it this command, if anything does.
-pub fn rest<'c>(command: &'c str, typed: &str) -> Option<&'c str> {
+pub(crate) fn rest<'c>(command: &'c str, typed: &str) -> Option<&'c str> {
     let rest = command
         .strip_prefix(typed)
         .or_else(|| command.strip_prefix(KUBECTL[0])?.strip_prefix(without_kubectl(typed)));

@@ -6,7 +6,7 @@ use podlab_scenario::incident::{Application, IncidentName, LEVEL_MAX, Topic};
 use super::lesson_list::LessonList;
 
 /// The next one of each level on any topic, and then that of each topic.
-pub fn offered(list: &LessonList) -> Vec<IncidentName> {
+pub(crate) fn offered(list: &LessonList) -> Vec<IncidentName> {
     let solved = list.scenarios.iter().filter(|lesson| list.is_solved(lesson.name()));
     let learned: SortedSet<&str> =
         solved.flat_map(|it| &it.spec().teaches).map(String::as_str).collect();
@@ -28,7 +28,7 @@ pub fn offered(list: &LessonList) -> Vec<IncidentName> {
 }
 
 /// The one to play after this one, with the same topic and level.
-pub fn after(list: &LessonList, last: &IncidentName) -> IncidentName {
+pub(crate) fn after(list: &LessonList, last: &IncidentName) -> IncidentName {
     let is_alike = |it: &IncidentName| {
         (it.topic, it.level) == (last.topic, last.level) && it.number > last.number
     };

@@ -176,7 +176,7 @@ impl LessonList {
     }
 
     /// The name of the first exam or on-call night that is not finished.
-    pub fn next_draw(&self, name_of: impl Fn(u64) -> String) -> String {
+    pub(crate) fn next_draw(&self, name_of: impl Fn(u64) -> String) -> String {
         (1..)
             .map(name_of)
             .find(|name| {
@@ -229,7 +229,7 @@ impl LessonList {
 
     /// The tracks, in the order of their first scenarios.
     #[must_use]
-    pub fn tracks(&self) -> Vec<Track<'_>> {
+    pub(crate) fn tracks(&self) -> Vec<Track<'_>> {
         let mut tracks: Vec<Track<'_>> = Vec::new();
         for (index, scenario) in self.scenarios.iter().enumerate() {
             let name = if index < self.own {
@@ -280,7 +280,7 @@ impl LessonList {
     }
 
     /// Records which scenario was opened last; returns whether that has changed.
-    pub fn open_at(&mut self, name: &str) -> bool {
+    pub(crate) fn open_at(&mut self, name: &str) -> bool {
         let is_listed = self.scenarios.iter().any(|scenario| scenario.name() == name);
         let has_changed = is_listed && self.progress.last.as_deref() != Some(name);
         if has_changed {

@@ -31,7 +31,7 @@ pub struct ObjectCache {
 impl ObjectCache {
     /// Drops stale lists. `epoch` counts rewinds and forks, after which the same revision has other
     /// contents.
-    pub fn refresh(&mut self, session: &Session, epoch: u64) {
+    pub(crate) fn refresh(&mut self, session: &Session, epoch: u64) {
         let at = session.is_in_the_past().then(|| session.now());
         let stamp =
             CacheKey { epoch, credentials: session.cluster().kubeconfig().credentials(), at };
@@ -73,7 +73,7 @@ impl ObjectCache {
 
     /// The Pods of a node; under the empty name those without a node.
     #[must_use]
-    pub fn pods_on(&self, node: &str, cluster: &Cluster) -> &[Arc<Pod>] {
+    pub(crate) fn pods_on(&self, node: &str, cluster: &Cluster) -> &[Arc<Pod>] {
         let index = self.by_node.get_or_init(|| {
             let mut index: FastMap<Arc<str>, Vec<Arc<Pod>>> = FastMap::default();
             for pod in self.objects(Kind::Pod, cluster).iter().filter_map(Pod::of) {

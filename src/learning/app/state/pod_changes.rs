@@ -62,7 +62,7 @@ enum Seen {
 
 impl PodChanges {
     /// Compares the Pods with those of the last call. The cache has just been refreshed.
-    pub fn refresh(&mut self, session: &Session, cache: &ObjectCache) {
+    pub(crate) fn refresh(&mut self, session: &Session, cache: &ObjectCache) {
         let cluster = session.cluster();
         let is_needed = match self.seen {
             Seen::Nothing => cluster.hall().is_none(),
@@ -154,12 +154,6 @@ impl PodChanges {
 
     pub fn all(&self) -> impl Iterator<Item = &Mark> {
         self.marks.values()
-    }
-
-    /// The Pods that have just disappeared from a node.
-    pub fn gone_from<'c>(&'c self, node: &'c str) -> impl Iterator<Item = &'c Arc<Pod>> {
-        let gone = self.all().filter(|mark| mark.change == Change::Gone);
-        gone.map(|mark| &mark.pod).filter(move |pod| pod.node_name() == node)
     }
 
     /// The Pod that has changed last, of those that are still there.

@@ -153,7 +153,7 @@ impl Reading {
     }
 
     /// Follows the lesson to another page, to the result of a check, and back in time.
-    pub fn follow(&mut self, lesson: &Lesson, now: SimTime) {
+    pub(crate) fn follow(&mut self, lesson: &Lesson, now: SimTime) {
         if std::mem::replace(&mut self.shown, lesson.shown()) != lesson.shown() {
             self.turn_to(lesson.shown());
         }
@@ -173,7 +173,7 @@ impl Reading {
     }
 
     /// Counts a command of the page as run if the learner has typed it.
-    pub fn compare(&mut self, lesson: &Lesson, mut commands: Vec<&Command>) {
+    pub(crate) fn compare(&mut self, lesson: &Lesson, mut commands: Vec<&Command>) {
         let Some(document) = self.document(lesson) else { return };
         let began_at = lesson.steps().get(self.page).and_then(|step| step.began_at);
         let since = began_at.map_or(self.compared_until, |at| at.max(self.compared_until));

@@ -62,7 +62,7 @@ impl Review {
         days * 10_000 + self.log.size() as u64
     }
 
-    pub fn record(&mut self, lesson: &Lesson) {
+    pub(crate) fn record(&mut self, lesson: &Lesson) {
         if let Some(now) = self.now() {
             self.log.record(lesson, now);
         }
@@ -76,7 +76,7 @@ impl Review {
     }
 
     /// Saves the history, and takes up what another podlab has saved in the meantime.
-    pub fn merge_and_save(&mut self) -> Result<(), String> {
+    pub(crate) fn merge_and_save(&mut self) -> Result<(), String> {
         if let Some(store) = &self.store {
             self.log = store.merge(&self.log)?;
         }

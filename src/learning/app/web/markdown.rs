@@ -64,7 +64,7 @@ impl<'r> Reader<'r> {
     }
 
     /// The contents of a text's paragraphs, to stand within a line.
-    pub fn inline(&mut self, markdown: &str) -> Vec<Node> {
+    pub(crate) fn inline(&mut self, markdown: &str) -> Vec<Node> {
         let unwrapped = self.read(markdown).into_iter().flat_map(|node| match node {
             Node::Element { tag: Tag::P, children } => children,
             other => vec![other],

@@ -191,7 +191,7 @@ impl Node {
         Self::Note { meaning, title: title.into(), children }
     }
 
-    pub fn buttons(buttons: impl IntoIterator<Item = Button>) -> Self {
+    pub(crate) fn buttons(buttons: impl IntoIterator<Item = Button>) -> Self {
         Self::Buttons { buttons: buttons.into_iter().collect() }
     }
 }

@@ -13,6 +13,6 @@ pub fn costs_hint(session: &Session) -> bool {
 
 /// Whether the answer only repeats the note that the shell has shown for nothing.
 #[must_use]
-pub fn is_free(cluster: &Cluster, subject: &Subject) -> bool {
+pub(crate) fn is_free(cluster: &Cluster, subject: &Subject) -> bool {
     *subject == Subject::Refusal && !diagnosis::diagnose(cluster, subject).slips().is_empty()
 }

@@ -17,7 +17,8 @@ mod situation;
 pub mod slip_note;
 
 pub use answer::Answer;
-pub use cost::{costs_hint, is_free};
+pub use cost::costs_hint;
+pub(crate) use cost::is_free;
 pub use intended::{Intended, Survey};
 pub use question::command_for;
 pub use question::{Question, QuestionError};

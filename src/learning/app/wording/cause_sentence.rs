@@ -12,7 +12,7 @@ const CYCLE_LENGTH_MAX: usize = 3;
 
 /// A cause as a sentence: `kube-scheduler binds it to node-1`. `about` is the object that the
 /// sentence calls `it`.
-pub fn describe(
+pub(crate) fn describe(
     locale: &Locale,
     link: &WhyLink,
     detail: Option<&CauseDetail>,
@@ -142,7 +142,7 @@ fn object_text(locale: &Locale, path: &str, about: &ObjectKey) -> String {
 
 /// A line of a causal chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ChainEntry {
+pub(crate) enum ChainEntry {
     Single(SimTime, String),
     /// The lines above were repeated this many times more, for the first time at this instant.
     Repeated(SimTime, usize),
@@ -150,7 +150,7 @@ pub enum ChainEntry {
 
 /// Replaces repetitions by their count: a container that was restarted ten times is described once.
 #[must_use]
-pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
+pub(crate) fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
     let mut entries = Vec::new();
     let mut next = 0;
     while next < links.len() {

@@ -7,13 +7,13 @@ use crate::locale::Locale;
 /// The same problem may occur on thousands of nodes.
 const SHOWN_MAX: usize = 6;
 
-pub fn sentences(locale: &Locale, problems: &[Problem]) -> Vec<String> {
+pub(crate) fn sentences(locale: &Locale, problems: &[Problem]) -> Vec<String> {
     let more = (problems.len() > SHOWN_MAX)
         .then(|| locale.with("problem-more", &[("count", (problems.len() - SHOWN_MAX).into())]));
     problems.iter().take(SHOWN_MAX).map(|problem| sentence(locale, problem)).chain(more).collect()
 }
 
-pub fn megabytes(bytes: u64) -> String {
+pub(crate) fn megabytes(bytes: u64) -> String {
     format!("{:.1} MB", bytes as f64 / 1e6)
 }
 

@@ -33,7 +33,7 @@ fn join_names<T: ToString>(locale: &Locale, names: &[T]) -> String {
 
 /// A component that does not run, although an object waits for it.
 #[must_use]
-pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
+pub(crate) fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
     match absent {
         AbsentComponent::Component(component) => {
             locale.with("absent-component", &[("component", component.as_str().into())])
@@ -120,7 +120,7 @@ fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
 
 /// Why a scale-down deletes a Pod before another.
 #[must_use]
-pub fn deletion_order_reason(locale: &Locale, criterion: DeletionCriterion) -> String {
+pub(crate) fn deletion_order_reason(locale: &Locale, criterion: DeletionCriterion) -> String {
     locale.text(match criterion {
         DeletionCriterion::NoNode => "ground-no-node",
         DeletionCriterion::NotRunning => "ground-not-running",

@@ -79,14 +79,14 @@ fn effect_id(fault: &Fault) -> String {
 }
 
 /// What a fault does to any target, for those that have such a text.
-pub fn general_effect(context: &Context<'_>, fault: &Fault) -> Option<String> {
+pub(crate) fn general_effect(context: &Context<'_>, fault: &Fault) -> Option<String> {
     let id = effect_id(fault);
     context.locale.has(&id).then(|| context.text(&id))
 }
 
 /// What will be lost, for the faults that have such a text.
 #[must_use]
-pub fn effect(context: &Context<'_>, fault: &Fault) -> Option<String> {
+pub(crate) fn effect(context: &Context<'_>, fault: &Fault) -> Option<String> {
     let cluster = context.cluster()?;
     let general = match fault {
         Fault::StopComponent { component, .. } => {

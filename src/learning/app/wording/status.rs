@@ -1,16 +1,11 @@
 //! From the status of an object to its meaning: healthy, in progress, warning, failed. All screens
 //! use these functions.
 
-use std::sync::Arc;
-
 use podlab_model::core::{Event, Node};
 use podlab_model::node::NodeExt;
-use podlab_model::{Kind, Meta, Pod, Resource, well_known};
+use podlab_model::{Meta, Pod, well_known};
 use podlab_printers::PodSummary;
-use podlab_session::Cluster;
 
-use crate::context::Context;
-use crate::state::access;
 use crate::symbols::Meaning;
 
 /// The STATUS column of a Pod, and its meaning.
@@ -111,66 +106,17 @@ pub fn node_status(node: &Node) -> (String, Meaning) {
     (status, meaning)
 }
 
-/// The state of a node's machine, or else the status of its Node.
-pub fn machine_state(context: &Context<'_>, cluster: &Cluster, name: &str) -> (String, Meaning) {
-    if !cluster.is_on(name) {
-        return (context.text("topology-off"), Meaning::Bad);
-    }
-    if cluster.is_partitioned(name) {
-        return (context.text("topology-cut-off"), Meaning::Bad);
-    }
-    let node = find_node(context, name);
-    match node.map(|node| node_status(node)) {
-        Some((status, meaning)) => {
-            (status.replace(",SchedulingDisabled", context.symbols.pick(" ⊘", " x")), meaning)
-        }
-        None if access::list_error(cluster, Kind::Node, "").is_some() => {
-            (context.text("users-forbidden"), Meaning::Muted)
-        }
-        None => (context.text("topology-no-node"), Meaning::Warning),
-    }
-}
-
-/// The list is sorted by name.
-pub(crate) fn find_node<'a>(context: &Context<'a>, name: &str) -> Option<&'a Arc<Node>> {
-    let nodes = context.objects(Kind::Node);
-    Node::of(&nodes[nodes.binary_search_by(|node| node.name().cmp(name)).ok()?])
-}
-
-/// The name of a Pod without the hash of its ReplicaSet.
-pub fn short_name(pod: &Pod) -> String {
-    let name = pod.metadata.name();
-    match pod.metadata.label(well_known::POD_TEMPLATE_HASH_LABEL) {
-        Some(hash) => name.replacen(&format!("-{hash}-"), "-", 1),
-        None => name.to_owned(),
-    }
-}
-
-/// Whether its Pods came with the cluster, and are not the learner's.
-pub fn is_system_namespace(namespace: &str) -> bool {
-    matches!(namespace, "kube-system" | "local-path-storage")
-}
-
-/// Whether it is a Pod of the system that needs no attention.
-pub fn is_healthy_addon(pod: &Pod) -> bool {
-    is_system_namespace(pod.metadata.namespace()) && pod_status(pod).1 == Meaning::Good
-}
-
-#[must_use]
-pub fn is_terminating(pod: &Pod) -> bool {
-    pod.metadata.is_terminating()
-}
-
 /// Whether a Pod is the mirror Pod of a static Pod. Those of the control plane have rows of their
 /// own in the topology.
 #[must_use]
-pub fn is_static_pod(pod: &Pod) -> bool {
+pub(crate) fn is_static_pod(pod: &Pod) -> bool {
     pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use podlab_model::Resource;
 
     #[test]
     fn bad_news_of_type_normal_is_not_good() {

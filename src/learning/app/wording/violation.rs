@@ -11,7 +11,7 @@ const VALUE_COLUMNS_MAX: usize = 80;
 
 /// `deployment/web: ready is 1, expected 2.`
 #[must_use]
-pub fn sentence(locale: &Locale, violation: &Violation) -> String {
+pub(crate) fn sentence(locale: &Locale, violation: &Violation) -> String {
     let Violation { object, field, expected, found } = violation;
     let with_value = if field.is_some() { "check-field-differs" } else { "check-status-differs" };
     let (id, found) = match found {

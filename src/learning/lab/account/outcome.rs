@@ -244,7 +244,7 @@ impl Outcome {
 
     /// Whether it has recovered without any damage.
     #[must_use]
-    pub fn is_harmless(&self) -> bool {
+    pub(crate) fn is_harmless(&self) -> bool {
         self.recovered_after.is_some() && self.damage().next().is_none()
     }
 }

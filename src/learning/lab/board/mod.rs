@@ -65,7 +65,7 @@ impl Tried {
     }
 
     #[must_use]
-    pub fn is_survived(&self) -> bool {
+    pub(crate) fn is_survived(&self) -> bool {
         self.verdicts.iter().all(Verdict::is_met)
     }
 }

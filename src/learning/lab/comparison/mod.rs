@@ -227,13 +227,6 @@ impl Comparison {
         self
     }
 
-    /// Handles about this many steps of the simulation of the next series.
-    pub fn advance(&mut self, steps: u64) {
-        if let Some(series) = self.open_series().next() {
-            series.advance(steps);
-        }
-    }
-
     /// Whether the copies, in which no image has to be pulled, do clearly better than the account.
     #[must_use]
     pub fn is_faster_than_account(&self) -> bool {

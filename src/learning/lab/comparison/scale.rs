@@ -125,7 +125,7 @@ impl<'o> Scale<'o> {
 
     /// By the size of the cost alone.
     #[must_use]
-    pub fn effect_on_size(&self, outcomes: &[Outcome]) -> Effect {
+    pub(crate) fn effect_on_size(&self, outcomes: &[Outcome]) -> Effect {
         let is_time = !matches!(self.cost, Cost::Requests | Cost::Data | Cost::Check);
         let is_below = |one: &[Outcome], other: &[Outcome]| {
             let (own, others) = (self.range(one), self.range(other));
@@ -176,7 +176,7 @@ impl<'o> Scale<'o> {
 
     /// Whether these runs have done no harm, where the baseline has lost requests.
     #[must_use]
-    pub fn ends_loss(&self, outcomes: &[Outcome]) -> bool {
+    pub(crate) fn ends_loss(&self, outcomes: &[Outcome]) -> bool {
         self.cost == Cost::Requests && is_harmless(outcomes) && self.range(self.reference).most > 0
     }
 }

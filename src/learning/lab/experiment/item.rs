@@ -577,7 +577,7 @@ impl Item {
 
     /// Returns its warnings once it is over.
     #[must_use]
-    pub fn warnings(&self) -> Vec<Warning> {
+    pub(crate) fn warnings(&self) -> Vec<Warning> {
         let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
         self.account_warning().into_iter().chain(unreached).collect()
     }

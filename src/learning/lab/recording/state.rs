@@ -161,7 +161,7 @@ impl Ailment {
 impl State {
     /// How badly it has this ailment; 0 if not at all.
     #[must_use]
-    pub fn degree_of(&self, ailment: Ailment) -> u32 {
+    pub(crate) fn degree_of(&self, ailment: Ailment) -> u32 {
         match (ailment, self) {
             (Ailment::Losing, Self::Losing { is_total, .. }) => 1 + u32::from(*is_total),
             (Ailment::Unreachable, Self::Endpoints { ready, leaving, is_misrouted, is_silent }) => {

@@ -66,7 +66,7 @@ pub fn objects_in(folder: &Folder) -> Result<Vec<Value>, LoadError> {
 ///
 /// # Errors
 /// When the folder cannot be listed.
-pub fn lesson_paths(folder: &Folder) -> Result<Vec<String>, FolderError> {
+pub(crate) fn lesson_paths(folder: &Folder) -> Result<Vec<String>, FolderError> {
     let mut paths = walk::files(folder, String::new())?;
     paths.retain(|path| {
         has_extension(path, &["yaml", "yml"]) && folder.bytes(path).is_ok_and(|it| is_lesson(&it))

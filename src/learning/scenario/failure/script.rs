@@ -176,7 +176,7 @@ impl Script {
 
     /// Causes a failure that has been prepared.
     #[must_use]
-    pub fn to_strike(plan: &Plan) -> Self {
+    pub(crate) fn to_strike(plan: &Plan) -> Self {
         let mut lines = vec![format!("echo {BEGINS}")];
         lines.extend(plan.commands(&plan.failure.run));
         if let Some(check) = &plan.failure.check {
@@ -257,7 +257,7 @@ impl Script {
 
     /// Whether the script with this number is one of the lab's.
     #[must_use]
-    pub fn has_number(number: u64) -> bool {
+    pub(crate) fn has_number(number: u64) -> bool {
         [Starter::Learner, Starter::Scenario].iter().any(|it| it.numbers().contains(&number))
     }
 

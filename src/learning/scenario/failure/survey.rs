@@ -108,7 +108,7 @@ impl Survey {
     }
 
     #[must_use]
-    pub fn first_with_service(&self) -> Option<&Site> {
+    pub(crate) fn first_with_service(&self) -> Option<&Site> {
         self.sites.iter().find(|site| site.service.is_some())
     }
 

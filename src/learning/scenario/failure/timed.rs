@@ -109,7 +109,7 @@ impl TimedFailure {
     }
 
     #[must_use]
-    pub fn awaits_repair(&self) -> bool {
+    pub(crate) fn awaits_repair(&self) -> bool {
         matches!(self.repair, Repair::After(_) | Repair::DueAt(_))
     }
 }

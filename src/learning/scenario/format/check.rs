@@ -49,7 +49,7 @@ impl Check {
 
     /// The same in CEL.
     #[must_use]
-    pub fn expression(&self) -> String {
+    pub(crate) fn expression(&self) -> String {
         match self {
             Self::Expression(expression) => expression.clone(),
             Self::Conditions(all) => {

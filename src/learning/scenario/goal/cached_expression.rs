@@ -16,7 +16,7 @@ const MANY_OBJECTS: usize = 2_000;
 
 /// An expression with its last value.
 #[derive(Clone, Debug)]
-pub struct CachedExpression {
+pub(crate) struct CachedExpression {
     expression: Arc<Expression>,
     last: Option<(CacheKey, Verdict)>,
     failing_parts: Vec<usize>,
@@ -34,7 +34,7 @@ struct CacheKey {
 
 impl CachedExpression {
     #[must_use]
-    pub fn new(expression: Arc<Expression>) -> Self {
+    pub(crate) fn new(expression: Arc<Expression>) -> Self {
         Self { expression, last: None, failing_parts: Vec::new(), evaluated_at: SimTime::ZERO }
     }
 
@@ -77,7 +77,7 @@ impl CachedExpression {
 
     /// The value of the last evaluation.
     #[must_use]
-    pub fn last(&self) -> Option<&Verdict> {
+    pub(crate) fn last(&self) -> Option<&Verdict> {
         self.last.as_ref().map(|(_, verdict)| verdict)
     }
 }

@@ -17,7 +17,7 @@ const LOG_LINES_KEPT: usize = 50;
 
 /// The exit of a container.
 #[derive(Clone, Debug)]
-pub struct ContainerExit {
+pub(crate) struct ContainerExit {
     pub namespace: Arc<str>,
     pub pod: Arc<str>,
     pub container: Arc<str>,
@@ -33,7 +33,7 @@ pub struct ContainerExit {
 
 /// All container exits, in the order in which they were observed. They stay after the Pod is gone.
 #[derive(Clone, Debug, Default)]
-pub struct ContainerExits {
+pub(crate) struct ContainerExits {
     all: Vec<Arc<ContainerExit>>,
     /// The end of the log of each exit in `all`.
     logs: Vec<Arc<str>>,
@@ -46,7 +46,7 @@ pub struct ContainerExits {
 impl ContainerExit {
     /// Time from the deletion request to the exit.
     #[must_use]
-    pub fn took(&self) -> Option<SimDuration> {
+    pub(crate) fn took(&self) -> Option<SimDuration> {
         self.deletion_requested_at.map(|deletion_requested_at| self.at.since(deletion_requested_at))
     }
 
@@ -91,7 +91,7 @@ pub(super) const FIELDS: &[&str] = &[
 ];
 
 impl ContainerExits {
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Arc<ContainerExit>> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &Arc<ContainerExit>> {
         self.all.iter()
     }
 

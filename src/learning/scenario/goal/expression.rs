@@ -89,7 +89,7 @@ impl Expression {
     ///
     /// # Errors
     /// With the place within the expression and, where there is one, a suggestion.
-    pub fn compile(source: &str) -> Result<Self, ExpressionError> {
+    pub(crate) fn compile(source: &str) -> Result<Self, ExpressionError> {
         let program = ENVIRONMENT.compile(source).map_err(|errors| {
             let first = errors.errors.first();
             let (line, column) = first.map_or((1, 1), |error| error.pos);

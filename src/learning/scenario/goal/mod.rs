@@ -42,9 +42,8 @@ pub(crate) mod typos;
 mod without_pods;
 
 pub use breakdown::{Breakdown, Part, PartValue};
-pub use cached_expression::CachedExpression;
+pub(crate) use cached_expression::CachedExpression;
 pub use call::{FUNCTIONS, Function};
-pub use container_exit::{ContainerExit, ContainerExits};
 pub(crate) use demands::Demand;
 pub use doubt::Doubt;
 pub use expression::{Expression, ExpressionError, Verdict};

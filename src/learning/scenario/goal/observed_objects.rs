@@ -58,7 +58,7 @@ impl ObservedObjects {
     }
 
     #[must_use]
-    pub fn exits(&self) -> &ContainerExits {
+    pub(crate) fn exits(&self) -> &ContainerExits {
         &self.exits
     }
 

@@ -74,7 +74,7 @@ impl Application {
 
     /// Reads a file of `assets/incidents/applications`.
     #[must_use]
-    pub fn of_asset(text: &str) -> Self {
+    pub(crate) fn of_asset(text: &str) -> Self {
         let own: Self = decode_asset(text);
         let mut setup: Value = decode_asset(PLATFORM);
         add(&mut setup, Value::Object(own.setup));

@@ -52,7 +52,7 @@ pub enum Change {
 }
 
 impl Operator {
-    pub const ALL: [Self; 22] = [
+    pub(crate) const ALL: [Self; 22] = [
         Self::MisspellReference,
         Self::MisspellLabel,
         Self::MisspellHost,
@@ -93,7 +93,7 @@ impl Operator {
     }
 
     /// A mistake for each place that the application has for each operator. Many are harmless.
-    pub fn mistakes_in(application: &Application, stream: &mut Stream) -> Vec<Mistake> {
+    pub(crate) fn mistakes_in(application: &Application, stream: &mut Stream) -> Vec<Mistake> {
         let files = YamlFile::all_in(application);
         let sites: Vec<Site<'_>> = files.iter().flat_map(YamlFile::sites).collect();
         let services = settings::service_names(&sites);

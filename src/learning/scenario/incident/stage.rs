@@ -125,7 +125,7 @@ impl<'a> Stage<'a> {
 
     /// `None` if nobody would notice the mistakes, or if deploying them fails and so gives them away.
     #[must_use]
-    pub fn break_with(&self, mistakes: &[&Mistake]) -> Option<(Cluster, Symptom)> {
+    pub(crate) fn break_with(&self, mistakes: &[&Mistake]) -> Option<(Cluster, Symptom)> {
         let cluster = self.install(mistakes).ok()?;
         let symptom = self.symptom(&cluster)?;
         Some((cluster, symptom))

@@ -37,7 +37,7 @@ pub(crate) use commands::kubectl_typo;
 pub use finding::{Finding, Severity};
 
 /// The tracks of podlab's own lessons.
-pub const TRACKS: [&str; 11] = [
+pub(crate) const TRACKS: [&str; 11] = [
     "first-steps",
     "applications",
     "services",

@@ -102,7 +102,7 @@ impl Document {
         descendants(&self.nodes)
     }
 
-    pub fn elements(&self) -> impl Iterator<Item = &Element> {
+    pub(crate) fn elements(&self) -> impl Iterator<Item = &Element> {
         self.descendants().filter_map(|node| match node {
             Node::Element(element) => Some(element),
             _ => None,

@@ -141,7 +141,7 @@ impl Lesson {
 
     /// Whether a script of the page on the screen is still to start, or runs.
     #[must_use]
-    pub fn is_setting_up(&self) -> bool {
+    pub(crate) fn is_setting_up(&self) -> bool {
         let progress = &self.pages;
         let mut own = progress.set_ups.iter().filter(|set_up| set_up.page == self.shown);
 

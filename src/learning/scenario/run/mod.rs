@@ -310,7 +310,7 @@ impl Run {
         (0, String::new())
     }
 
-    pub fn perform(&mut self, action: LessonAction) -> bool {
+    pub(crate) fn perform(&mut self, action: LessonAction) -> bool {
         let changed = self.lesson.act(action, self.cluster.now());
         if changed {
             self.cluster.submit(action.to_input());

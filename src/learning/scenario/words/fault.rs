@@ -12,7 +12,11 @@ use crate::scenario::Scenario;
 /// The inputs that carry out a call and reply to it, where there is no lesson: before the learner
 /// arrives, or in a copy of the cluster.
 #[must_use]
-pub fn answer_fault(call: &WordCall, scenario: Option<&Scenario>, cluster: &Cluster) -> Vec<Input> {
+pub(crate) fn answer_fault(
+    call: &WordCall,
+    scenario: Option<&Scenario>,
+    cluster: &Cluster,
+) -> Vec<Input> {
     match input_for(call, scenario, cluster) {
         Ok(input) => vec![input, call.reply(0, String::new())],
         Err(Refusal { code, message }) => vec![call.reply(code, message + "\n")],

@@ -10,7 +10,7 @@ use podlab_cluster::workstation::{WordCall, word_call, word_calls};
 use podlab_cluster::{Cluster, Input};
 use podlab_engine::SimTime;
 
-pub use fault::answer_fault;
+pub(crate) use fault::answer_fault;
 pub use podlab_guest_words::{USAGE_ERROR, Word, download, parse_duration};
 
 use super::assessment::AssessmentKind;

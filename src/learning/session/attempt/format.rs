@@ -19,7 +19,7 @@ use super::recorded::GoalEntry;
 
 pub const FORMAT: &str = "podlab.dev/attempt";
 /// Each version only adds to the one before, so the earlier ones are read as they are.
-pub const VERSION: u32 = 3;
+pub(crate) const VERSION: u32 = 3;
 /// A run of keys is much smaller on disk than in memory, so the size of a file is not limit enough.
 pub const ENTRIES_MAX: usize = 2_000_000;
 /// The longest attempt that is read. It is far more than other files may have, since an attempt

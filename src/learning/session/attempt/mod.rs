@@ -23,9 +23,10 @@ use podlab_scenario::{Scenario, load_stored};
 
 pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
+pub(crate) use format::VERSION;
 pub use format::{
-    BYTES_MAX, ClassRecord, ENTRIES_MAX, FORMAT, Header, Summary, VERSION, complete_lines,
-    of_class_exam, scenario_hash,
+    BYTES_MAX, ClassRecord, ENTRIES_MAX, FORMAT, Header, Summary, complete_lines, of_class_exam,
+    scenario_hash,
 };
 pub use lines::{HandIn, WorkWatch, last_work, with_key_runs, without_last_input};
 pub use own_files::{OwnFile, own_files};

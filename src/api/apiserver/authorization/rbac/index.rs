@@ -210,7 +210,7 @@ impl ResolvedBinding {
 
 /// The rules of the role that a binding in `namespace` refers to; `None` if it does not exist.
 #[must_use]
-pub fn referenced_rules(
+pub(crate) fn referenced_rules(
     role: &RoleRef,
     namespace: &str,
     store: &Store<Stored>,

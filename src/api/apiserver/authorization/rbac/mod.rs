@@ -17,13 +17,13 @@ use podlab_model::Kind;
 
 use crate::storage_key;
 
-pub const GROUP: &str = "rbac.authorization.k8s.io";
+pub(crate) const GROUP: &str = "rbac.authorization.k8s.io";
 const KINDS: [Kind; 4] =
     [Kind::Role, Kind::RoleBinding, Kind::ClusterRole, Kind::ClusterRoleBinding];
 
 /// Whether a key of etcd is that of a role or a binding.
 #[must_use]
-pub fn is_rbac_key(key: &str) -> bool {
+pub(crate) fn is_rbac_key(key: &str) -> bool {
     let rest = key.strip_prefix("/registry/").unwrap_or_default();
     // A cheap prefix test rules out most keys.
     (rest.starts_with("role") || rest.starts_with("clusterrole"))

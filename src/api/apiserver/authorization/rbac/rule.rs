@@ -52,7 +52,7 @@ fn covers_resource(pattern: &str, resource: &str, subresource: &str) -> bool {
 
 /// Whether `/healthz`, `/api/*` or `*` covers a path.
 #[must_use]
-pub fn covers_url(pattern: &str, path: &str) -> bool {
+pub(crate) fn covers_url(pattern: &str, path: &str) -> bool {
     pattern == "*"
         || pattern == path
         || pattern.strip_suffix('*').is_some_and(|prefix| path.starts_with(prefix))

@@ -100,7 +100,7 @@ pub struct SubresourceInfo {
 impl SubresourceInfo {
     /// Subresources not listed here return the object itself, as `status` does.
     #[must_use]
-    pub fn named(name: &'static str) -> Self {
+    pub(crate) fn named(name: &'static str) -> Self {
         let (group_version, kind, verbs) = match name {
             "scale" => (Some(("autoscaling", "v1")), Some("Scale"), CHANGE),
             "binding" => (None, Some("Binding"), CREATE),

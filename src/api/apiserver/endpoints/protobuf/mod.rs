@@ -24,7 +24,7 @@ use reader::{Payload, Reader};
 
 use podlab_model::api_types::Fields;
 
-pub const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
+pub(crate) const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
 
 const MAGIC: &[u8] = b"k8s\0";
 

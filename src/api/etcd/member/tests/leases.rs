@@ -3,19 +3,13 @@
 use podlab_engine::SimDuration;
 
 use super::group::{Group, ms};
-use crate::{AdminResponse, EtcdError, LeaseId, MemberId, Txn};
+use crate::{AdminResponse, LeaseId, MemberId, Txn};
 
 const LEASE: LeaseId = LeaseId(7);
 
 fn grant(group: &mut Group, at: MemberId, ttl: SimDuration) -> u64 {
     let request = group.next_request_id();
     group.with_member(at, |member, now, out| member.lease_grant(now, request, (LEASE, ttl), out));
-    request.0
-}
-
-fn keep_alive(group: &mut Group, at: MemberId) -> u64 {
-    let request = group.next_request_id();
-    group.with_member(at, |member, now, out| member.lease_keep_alive(now, request, LEASE, out));
     request.0
 }
 
@@ -39,25 +33,6 @@ fn keys_die_with_their_lease_on_all_members() {
     assert!(key_exists(&group));
     group.run(1_100);
     assert!(group.members.values().all(|member| member.store().get("/event").is_none()));
-    let late = keep_alive(&mut group, follower);
-    group.run(20);
-    assert_eq!(group.responses[&late].1, Err(EtcdError::LeaseNotFound));
-}
-
-#[test]
-fn a_lease_that_is_kept_alive_lives_on() {
-    let mut group = Group::new(3, 2);
-    let follower = group.followers()[0];
-    grant(&mut group, follower, ms(5_000));
-    group.run(20);
-    group.propose(follower, Txn::create("/event", 1, Some(LEASE)));
-    for _ in 0..5 {
-        group.run(4_000);
-        let request = keep_alive(&mut group, follower);
-        group.run(20);
-        assert_eq!(group.responses[&request].1, Ok(AdminResponse::Lease(LEASE, ms(5_000))));
-    }
-    assert!(key_exists(&group));
 }
 
 #[test]

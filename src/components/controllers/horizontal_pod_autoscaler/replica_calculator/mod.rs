@@ -29,10 +29,10 @@ pub struct Sample {
 }
 
 /// Samples by the name of the Pod.
-pub type Samples = BTreeMap<String, Sample>;
+pub(crate) type Samples = BTreeMap<String, Sample>;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Calculation<'a> {
+pub(crate) struct Calculation<'a> {
     pub pods: &'a [Arc<Pod>],
     /// `cpu` or `memory`.
     pub resource: &'a str,
@@ -44,7 +44,7 @@ pub struct Calculation<'a> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Proposal {
+pub(crate) struct Proposal {
     pub replicas: i32,
     /// Percent of the requests; 0 for a target of type AverageValue.
     pub utilization: i32,
@@ -63,7 +63,7 @@ struct Groups {
 
 /// The samples of a resource from the answer of the metrics API.
 #[must_use]
-pub fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Samples {
+pub(crate) fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Samples {
     let mut samples = Samples::new();
     for pod in metrics {
         if let Some(value) = usage(pod, resource, container) {
@@ -125,7 +125,11 @@ fn average(samples: &Samples) -> i64 {
 
 impl Calculation<'_> {
     /// The number of replicas for a target in percent of the requests.
-    pub fn by_utilization(&self, mut samples: Samples, target: i32) -> Result<Proposal, String> {
+    pub(crate) fn by_utilization(
+        &self,
+        mut samples: Samples,
+        target: i32,
+    ) -> Result<Proposal, String> {
         let groups = self.prepare(&mut samples)?;
         let requests = self.requests()?;
         let measured = Utilization::of(&samples, &requests)?;
@@ -144,7 +148,7 @@ impl Calculation<'_> {
     }
 
     /// The number of replicas for an average usage in thousandths.
-    pub fn by_average(&self, mut samples: Samples, target: i64) -> Result<Proposal, String> {
+    pub(crate) fn by_average(&self, mut samples: Samples, target: i64) -> Result<Proposal, String> {
         let groups = self.prepare(&mut samples)?;
         let used = average(&samples);
         let replicas =

@@ -25,8 +25,8 @@ pub const CLUSTER_ADMINS: &str = "kubeadm:cluster-admins";
 pub const CORE_DNS: &str = include_str!("../../../../../assets/addons/coredns.yaml");
 pub const KUBE_PROXY: &str = include_str!("../../../../../assets/addons/kube-proxy.yaml");
 
-pub const SYSTEM: &str = "kube-system";
-pub const CLUSTER_MAP: &str = "kubeadm-config";
+pub(crate) const SYSTEM: &str = "kube-system";
+pub(crate) const CLUSTER_MAP: &str = "kubeadm-config";
 pub(crate) const KUBELET_MAP: &str = "kubelet-config";
 pub(crate) const KUBELET_KEY: &str = "kubelet";
 pub(super) const KEYS_SECRET: &str = "kubeadm-certs";

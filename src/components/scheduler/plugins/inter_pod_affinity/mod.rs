@@ -24,7 +24,7 @@ pub const REASON_AFFINITY: &str = "node(s) didn't match pod affinity rules";
 /// A required anti-affinity term matches.
 pub const REASON_ANTI_AFFINITY: &str = "node(s) didn't match pod anti-affinity rules";
 /// A required anti-affinity term of an existing Pod matches.
-pub const REASON_EXISTING: &str = "node(s) didn't satisfy existing pods anti-affinity rules";
+pub(crate) const REASON_EXISTING: &str = "node(s) didn't satisfy existing pods anti-affinity rules";
 
 /// Source: `pkg/scheduler/apis/config/v1/defaults.go`, `DefaultHardPodAffinityWeight`.
 const HARD_AFFINITY_WEIGHT: i32 = 1;

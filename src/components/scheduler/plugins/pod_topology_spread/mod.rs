@@ -21,7 +21,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 
-pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
+pub(crate) const REASON: &str = "node(s) didn't match pod topology spread constraints";
 /// The node does not have the topology label.
 pub const REASON_LABEL: &str =
     "node(s) didn't match pod topology spread constraints (missing required label)";

@@ -25,14 +25,16 @@ use claims::{ClaimSet, is_bound};
 use matching::{Found, find};
 
 /// There is no volume for a claim that waits for its first consumer.
-pub const REASON_NO_VOLUME: &str = "node(s) didn't find available persistent volumes to bind";
+pub(crate) const REASON_NO_VOLUME: &str =
+    "node(s) didn't find available persistent volumes to bind";
 /// A bound volume is not accessible from the node.
-pub const REASON_NODE_CONFLICT: &str = "node(s) didn't match PersistentVolume's node affinity";
+pub(crate) const REASON_NODE_CONFLICT: &str =
+    "node(s) didn't match PersistentVolume's node affinity";
 /// A claim is bound to a volume that does not exist.
-pub const REASON_NO_SUCH_VOLUME: &str =
+pub(crate) const REASON_NO_SUCH_VOLUME: &str =
     "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
 /// A claim is not bound yet and does not wait for its first consumer.
-pub const REASON_UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
+pub(crate) const REASON_UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 
 /// The node for which a volume is provisioned.
 const SELECTED_NODE: &str = well_known::SELECTED_NODE_ANNOTATION;

@@ -36,7 +36,7 @@ const HEADER_ROWS: u16 = 3;
 const FOOTER_ROWS: u16 = 4;
 
 #[derive(Default)]
-pub struct HallScreen {
+pub(crate) struct HallScreen {
     /// The position of the selected rack.
     cursor: usize,
     layer: Layer,

@@ -50,7 +50,7 @@ const WIDE: u16 = 64;
 
 /// A row for each client, and the chart of the chosen one.
 #[derive(Default)]
-pub struct LoadScreen {
+pub(crate) struct LoadScreen {
     client: usize,
     /// Until then the lanes are shown, if there are any.
     has_chosen_client: bool,

@@ -24,7 +24,7 @@ mod map;
 
 /// The path of a request that is not really sent.
 #[derive(Default)]
-pub struct RouteScreen {
+pub(crate) struct RouteScreen {
     /// The sender; `None` takes the first running Pod.
     from: Option<TraceSource>,
     /// `NAME:PORT`; `None` takes the first Service.
@@ -34,7 +34,7 @@ pub struct RouteScreen {
 
 impl RouteScreen {
     #[must_use]
-    pub fn from_object(key: &ObjectKey) -> Self {
+    pub(crate) fn from_object(key: &ObjectKey) -> Self {
         let from = match key.kind {
             Kind::Node => TraceSource::Node((&*key.name).into()),
             _ => TraceSource::Pod((&*key.namespace).into(), (&*key.name).into()),

@@ -37,7 +37,7 @@ const SIGNALS_PER_FRAME: u64 = 800;
 /// The fix is unfolded at first if so many of its lines are in sight.
 const FIX_LINES_MIN: usize = 3;
 
-pub struct WhyScreen {
+pub(crate) struct WhyScreen {
     subject: Subject,
     /// It is found when it is first drawn, and then follows the cluster.
     answer: RefCell<Option<Answer>>,
@@ -99,11 +99,6 @@ enum Opens {
 }
 
 impl WhyScreen {
-    #[must_use]
-    pub fn new(key: ObjectKey) -> Self {
-        Self::about(Subject::Object(key))
-    }
-
     pub(crate) fn about(subject: Subject) -> Self {
         let (answer, unfolded) = (RefCell::new(None), Unfolded::Opening);
         Self { subject, answer, top: 0, selected: None, unfolded, has_paid: false }

@@ -178,7 +178,7 @@ impl Sed {
     }
 
     /// Runs the current cycle for at most one slice.
-    pub fn resume(&mut self, out: &mut Vec<u8>) {
+    pub(crate) fn resume(&mut self, out: &mut Vec<u8>) {
         if let Err(error) = self.run_slice(out) {
             self.error = Some(error);
             self.quit_code = Some(GAVE_UP);

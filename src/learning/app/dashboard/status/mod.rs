@@ -158,7 +158,7 @@ impl Status {
 
     /// The whole status in one line: its worst row, and how many more problems there are.
     #[must_use]
-    pub fn headline(&self, scene: &Scene<'_>) -> Remark {
+    pub(crate) fn headline(&self, scene: &Scene<'_>) -> Remark {
         let Some(worst) = self.rows.first() else {
             let (text, meaning) = self.verdict(scene).expect("a status without rows has one");
             return Remark { text, meaning };

@@ -12,7 +12,8 @@ use podlab_lab::{Account, Programme};
 use podlab_scenario::bundle::references;
 use podlab_scenario::failure::Plan;
 
-pub use page::{Page, STYLE};
+pub use page::Page;
+pub(crate) use page::STYLE;
 
 use super::chart::Chart;
 use super::report::{self, Report, Sentence};

@@ -13,7 +13,7 @@ use crate::outgoing::PrivateValues;
 use crate::symbols::Meaning;
 
 /// All its rules are for the class `results`, so another page can have them too.
-pub const STYLE: &str = include_str!("../../../../../assets/report/results.css");
+pub(crate) const STYLE: &str = include_str!("../../../../../assets/report/results.css");
 const PAGE_STYLE: &str = include_str!("../../../../../assets/report/page.css");
 
 pub struct Page<'l> {
@@ -142,7 +142,7 @@ impl<'l> Page<'l> {
 
     /// Without its title, for a page that has [`STYLE`].
     #[must_use]
-    pub fn into_fragment(self) -> String {
+    pub(crate) fn into_fragment(self) -> String {
         let verdict = String::from_iter(self.verdict.map(|it| element(self.private, "p", &it)));
         format!("<div class=\"results\">{verdict}{}</div>\n", self.body)
     }

@@ -23,7 +23,7 @@ const CELLS_MIN: usize = 10;
 /// A client fails at present if one of its last cells does. A slow one sends nothing in some.
 const RECENT_CELLS: usize = 4;
 
-pub struct LiveFrame<'a> {
+pub(crate) struct LiveFrame<'a> {
     pub frame: Frame<'a>,
     /// The rows of requests follow them, and may take the place of the last ones.
     pub lanes: &'a [LiveLane],
@@ -38,7 +38,7 @@ pub struct LiveFrame<'a> {
     pub workload_columns: usize,
 }
 
-pub struct LiveLane {
+pub(crate) struct LiveLane {
     pub id: LaneId,
     /// Replaces the usual name.
     pub name: Option<String>,
@@ -61,7 +61,7 @@ impl LiveFrame<'_> {
 
 impl TimeChart {
     #[must_use]
-    pub fn live(locale: &Locale, recording: &Recording, live: &LiveFrame<'_>) -> Self {
+    pub(crate) fn live(locale: &Locale, recording: &Recording, live: &LiveFrame<'_>) -> Self {
         let Frame { period, zero, marks, columns } = live.frame;
         let name_columns = live.name_columns();
         let cells = columns.saturating_sub(name_columns + NOTE_COLUMNS + text::GAPS).max(CELLS_MIN);

@@ -13,7 +13,7 @@ use serde::Serialize;
 use crate::locale::Locale;
 use crate::symbols::Meaning;
 use crate::text::width;
-pub use live::{LiveFrame, LiveLane};
+pub(crate) use live::{LiveFrame, LiveLane};
 use rows::Draft;
 use scale::Scale;
 
@@ -118,7 +118,11 @@ impl TimeChart {
 
     /// While the run goes on, its quiet parts are drawn too.
     #[must_use]
-    pub fn growing(locale: &Locale, recording: &Recording, frame: &Frame<'_>) -> Option<Self> {
+    pub(crate) fn growing(
+        locale: &Locale,
+        recording: &Recording,
+        frame: &Frame<'_>,
+    ) -> Option<Self> {
         Self::reaching(&[frame.period.from, frame.period.to], locale, recording, frame)
     }
 
@@ -212,7 +216,7 @@ impl Row {
 
 impl Look {
     #[must_use]
-    pub fn meaning(self) -> Meaning {
+    pub(crate) fn meaning(self) -> Meaning {
         match self {
             Self::Empty | Self::Steady => Meaning::Muted,
             Self::Served | Self::Ready => Meaning::Good,

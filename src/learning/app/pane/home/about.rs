@@ -156,7 +156,7 @@ impl About {
     }
 }
 
-pub fn results(context: &Context<'_>, row: &Row<'_>) -> Option<String> {
+pub(crate) fn results(context: &Context<'_>, row: &Row<'_>) -> Option<String> {
     let results = rows::results(context.lesson_list, row);
     let entries = results.iter().take(RESULTS_SHOWN).map(|(number, result)| {
         let symbol =

@@ -5,14 +5,14 @@ use super::{review, rows};
 use crate::context::Context;
 
 /// For the plain mode, the name and the title of the rows that are no lessons.
-pub struct OtherEntries {
+pub(crate) struct OtherEntries {
     /// The attempt to go on with, the review and the lab.
     pub first: Vec<(String, String)>,
     pub practice: Vec<(String, String)>,
 }
 
 impl OtherEntries {
-    pub fn of(context: &Context<'_>) -> Self {
+    pub(crate) fn of(context: &Context<'_>) -> Self {
         let list = context.lesson_list;
         let entry = |row: Row<'_>| {
             let mut title = row_title(context, &row);

@@ -254,7 +254,7 @@ pub fn row_title(context: &Context<'_>, row: &Row<'_>) -> String {
     }
 }
 
-pub fn heading_title(context: &Context<'_>, heading: Heading<'_>) -> String {
+pub(crate) fn heading_title(context: &Context<'_>, heading: Heading<'_>) -> String {
     let language = context.language();
     match heading {
         // A track of the user's has no translation.

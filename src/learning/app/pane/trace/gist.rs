@@ -101,7 +101,7 @@ impl Gist {
         Some(if new > old { Self::ScaledUp(new) } else { Self::ScaledDown(new) })
     }
 
-    pub fn is_routine(&self) -> bool {
+    pub(crate) fn is_routine(&self) -> bool {
         match self {
             Self::Work(verb) => ROUTINE.contains(verb),
             Self::Reported | Self::Ended => true,

@@ -48,7 +48,7 @@ impl Origin {
     }
 
     /// The one word of a command that says what it does: `scale`, `restart`, `ssh`.
-    pub fn verb(&self) -> &str {
+    pub(crate) fn verb(&self) -> &str {
         if !CauseVerb::Run.is_of(&self.cause) {
             return self.cause.verb;
         }

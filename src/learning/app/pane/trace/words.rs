@@ -116,7 +116,7 @@ fn wording(context: &Context<'_>, message: &Message, kind: &str, what: &str) -> 
     }
 }
 
-pub fn sentence(context: &Context<'_>, origin: &Origin, message: &Message) -> String {
+pub(crate) fn sentence(context: &Context<'_>, origin: &Origin, message: &Message) -> String {
     let mut sentence = match (message.form, &message.gist) {
         (Form::Told, _) => {
             let who = cause_sentence::actor_text(context.locale, &message.actor);
