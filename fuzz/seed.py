@@ -25,7 +25,7 @@ def literals(*patterns):
 
 def arguments(tool):
     """The quoted programs that the shell's tests give to a tool."""
-    return re.findall(rf"\b{tool} [^'\n]*'([^']+)'", read("tests/it/shell/scripts/*.sh"))
+    return re.findall(rf"\b{tool} [^'\n]*'([^']+)'", read("tests/it/workstation/shell/scripts/*.sh"))
 
 
 def with_choice(texts):
@@ -56,7 +56,7 @@ def attempts():
 INPUTS = {
     "yaml": [*literals("src/base/yaml/tests.rs"), *(path.read_bytes() for path in ROOT.glob("src/api/printers/**/*.yaml"))],
     "shell": with_choice(
-        [*re.split(r"(?m)^###.*\n", read("tests/it/shell/scripts/*.sh")), *literals("src/guests/shell/**/tests.rs"), *literals("src/guests/all/tests/shell.rs")]
+        [*re.split(r"(?m)^###.*\n", read("tests/it/workstation/shell/scripts/*.sh")), *literals("src/guests/shell/**/tests.rs"), *literals("src/guests/all/tests/shell.rs")]
     ),
     "awk": with_choice(arguments("awk")),
     "sed": with_choice(arguments("sed")),

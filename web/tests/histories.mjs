@@ -1,4 +1,4 @@
-// Runs lessons in the module for tests/it/browser.rs: a request per line in, a reply per line out.
+// Runs lessons in the module for tests/it/program/browser.rs: a request per line in, a reply per line out.
 
 import readline from "node:readline";
 import { call } from "../page/simulation/module.js";

@@ -313,7 +313,7 @@ test("the address of a failure causes it, and its runs stay beside another view 
   }));
 
 test("in the terminal view, lessons are played from home to solved with the mouse alone", async () => {
-  const lessons = readFromRoot("tests/it/mouse/lessons.txt").trim().split(/\r?\n\r?\n/).filter((paragraph) => !paragraph.startsWith("#"));
+  const lessons = readFromRoot("tests/it/program/mouse/lessons.txt").trim().split(/\r?\n\r?\n/).filter((paragraph) => !paragraph.startsWith("#"));
   assert.equal(lessons.length, 3);
   const played = sample(lessons, 1);
 

@@ -1,15 +1,19 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
+mod access;
+mod admission;
 mod agnhost_tools;
 mod claims;
 mod custom_resources;
 mod daemon_ports;
+mod deletion;
 mod drain;
 mod flow_schemas;
 mod host_access;
 mod image_groups;
 mod image_volumes;
 mod in_cluster;
+mod interleaving;
 mod kubectl_verbs;
 mod nodes;
 mod ownership_by_others;
@@ -20,6 +24,7 @@ mod recorded;
 mod requests;
 mod revisions;
 mod schedules;
+mod server_flags;
 mod server_paths;
 mod service_ranges;
 mod transition_rules;

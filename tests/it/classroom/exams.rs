@@ -19,7 +19,7 @@ use super::server::{Server, TASKS};
 use super::workshop::{Room, TEACHER};
 use crate::harness::{podlab, slow, sweep};
 
-const HOSTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml");
+const HOSTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/lessons/attempt/hosts.yaml");
 const RELEASE: &str = "ctrl-o down down down enter enter";
 
 /// All that tells how an exam is checked or solved.

@@ -10,7 +10,7 @@ use crate::harness::{press, slow, sweep};
 #[slow]
 #[test]
 fn a_seat_opens_every_kind_of_scenario() {
-    let pages = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/killercoda/course/shop");
+    let pages = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/authoring/killercoda/course/shop");
     let course = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/course");
     let stories = ["pod-shutdown", "hello-pod", pages, course];
     let sandboxes = ["sandbox", "empty-sandbox", "lab", "harden", "hall"];

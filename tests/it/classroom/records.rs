@@ -9,7 +9,8 @@ use super::workshop::{Room, TEACHER};
 use crate::harness::{podlab, press, slow};
 
 const ALWAYS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/always.yaml");
-const KILLERCODA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/killercoda/course/shop");
+const KILLERCODA: &str =
+    concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/authoring/killercoda/course/shop");
 
 fn take_over(room: &mut Room) {
     room.does(TEACHER, "", "Joined: 1");

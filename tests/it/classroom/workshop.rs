@@ -402,7 +402,7 @@ spec:
 #[test]
 fn a_seat_learns_the_right_answers_of_an_exam_only_when_they_are_released() {
     let mut room =
-        Room::with(&[concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/attempt/hosts.yaml")]);
+        Room::with(&[concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/lessons/attempt/hosts.yaml")]);
     let ada = room.join("Ada");
     room.does(TEACHER, "", "Ada +working");
     room.does(TEACHER, "n enter down enter", "");

@@ -7,6 +7,7 @@ mod claims;
 mod drivers;
 mod files;
 mod snapshots;
+mod storage;
 mod survival;
 mod types;
 mod view;

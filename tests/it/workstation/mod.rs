@@ -3,6 +3,7 @@
 mod bash;
 mod bash_corners;
 mod basics;
+mod breaking;
 mod certificates;
 mod docker;
 mod docker_build;
@@ -18,7 +19,10 @@ mod minikube;
 mod node_tools;
 mod options;
 mod packages;
+mod parsers;
 mod sh_in_lesson;
+#[cfg(unix)] // It starts them by links, and ends them by signals.
+mod shell;
 mod ssh;
 mod stand_ins;
 mod tools;

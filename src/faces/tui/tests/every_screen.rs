@@ -25,7 +25,7 @@ static HALL: LazyLock<Session> = LazyLock::new(|| {
     Session::open(lesson.in_size(Size::Small).unwrap(), 1).unwrap()
 });
 static EXAM: LazyLock<Session> = LazyLock::new(|| {
-    let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml"));
+    let exam = load("hosts.yaml", include_str!("../../../../tests/it/lessons/attempt/hosts.yaml"));
     Session::open(exam.unwrap().into(), 1).unwrap()
 });
 

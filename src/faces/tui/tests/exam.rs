@@ -12,7 +12,8 @@ use crate::app::App;
 use crate::screen::ui_command::UiCommand;
 
 fn in_exam(language: Language) -> App {
-    let exam = load("hosts.yaml", include_str!("../../../../tests/it/attempt/hosts.yaml")).unwrap();
+    let exam = load("hosts.yaml", include_str!("../../../../tests/it/lessons/attempt/hosts.yaml"))
+        .unwrap();
     let mut app = app(language, plain());
     app.open(Arc::new(exam)).unwrap();
     app

@@ -80,7 +80,7 @@ fn an_example_is_saved_by_a_flag_or_pasted_into_the_editor_by_a_click() {
 
 #[test]
 fn the_reference_is_open_in_an_exam_and_does_not_list_the_terms_of_a_task() {
-    let exam = include_str!("../../../../tests/it/attempt/hosts.yaml");
+    let exam = include_str!("../../../../tests/it/lessons/attempt/hosts.yaml");
     let mut learner = Learner::of(podlab_scenario::load("exam.yaml", exam).unwrap().into(), LARGE);
     let index = learner.press("? /");
     assert!(index.contains("DOCS All terms") && !index.contains("In this step"), "{index}");

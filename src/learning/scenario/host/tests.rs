@@ -7,7 +7,7 @@ use podlab_model::Kind;
 
 use crate::{Run, lint_text, load};
 
-const EXAM: &str = include_str!("../../../../tests/it/attempt/hosts.yaml");
+const EXAM: &str = include_str!("../../../../tests/it/lessons/attempt/hosts.yaml");
 
 fn open() -> Run {
     Run::open(Arc::new(load("hosts.yaml", EXAM).unwrap()), 1).unwrap()
