@@ -104,7 +104,8 @@ async function siteFiles(module, version, { quick: isQuick, url }) {
   files.set("service-worker.js", serviceWorker(files));
 
   // These come last, since the app's worker does not keep them.
-  return new Map([...files, ...documentation(path.join(here, "..")), [LINK_PREVIEW, read("../assets", LINK_PREVIEW)]]);
+  const preview = [LINK_PREVIEW, read("../assets", LINK_PREVIEW)];
+  return new Map([...files, ...documentation(path.join(here, "..")), preview, ["podlab-version.txt", version]]);
 }
 
 const { values, positionals } = parseArgs({ strict: false });

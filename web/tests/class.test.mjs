@@ -275,8 +275,10 @@ test("300 seats answer a failure in a summary that unfolds, and the projector co
   const teacher = await newPage(t);
   await teacher.setViewportSize({ width: 1280, height: 720 });
   await teacher.goto(printed("Teacher"));
-  const post = async (path, secret, data) =>
-    (await teacher.request.post(`${printed("Address")}api/${path}`, { headers: { Authorization: `Bearer ${secret}` }, data })).json();
+  const post = async (path, secret, fields) => {
+    const options = { headers: { Authorization: `Bearer ${secret}` }, data: { podlab, ...fields } };
+    return (await teacher.request.post(`${printed("Address")}api/${path}`, options)).json();
+  };
   const join = (_, number) => post("join", "", { code: printed("Code"), name: `<i>No. ${number}</i>`, nonce: String(number).padStart(16, "0") });
   const seats = await Promise.all(Array.from({ length: 300 }, join));
   await sees(teacher, "Participants: 300");
@@ -299,7 +301,7 @@ test("300 seats answer a failure in a summary that unfolds, and the projector co
     const standing = { step: 0, obstacle: "goal", command: "check", answer: { ticket: { intervention: 1 }, effect }, survived };
     const upload = { number: 0, splice: { base: 0, keep: 0, text: "", clock: "" }, status: {} };
     await post("seat", secret, { client: 1, since: 0, action: "claim" });
-    await post("seat", secret, { client: 1, since: 0, action: { upload }, standing });
+    await post("seat", secret, { client: 1, since: 0, action: { upload }, plea: { standing } });
   };
   await Promise.all(seats.slice(0, 180).map(answer));
   await sees(teacher, /Injected: 150\s*Impact: 50\s*Not measured: 50\s*Could not: 30\s*No answer: 120/);

@@ -10,7 +10,7 @@ import { picture, press, sees, startServer } from "./classroom.mjs";
 import { findChromium } from "./harness.mjs";
 
 const fixture = (name) => path.join(import.meta.dirname, "../../tests/it/classroom", name);
-// As a German Excel saves it.
+// As a German Excel saves "CSV UTF-8".
 const ROSTER = Buffer.from(
   [
     "Matrikelnummer;Name;Vorname;E-Mail;Extra time",
@@ -18,7 +18,7 @@ const ROSTER = Buffer.from(
     "0012346;Müller;Zoë;zoe@example.edu;10 min",
     "0012347;<b>Hopper</b>;=Grace;grace@example.edu;",
   ].join("\r\n"),
-  "latin1",
+  "utf8",
 );
 
 /** The module gets no ticks in a hidden tab. Headless Chromium hides none by itself. */

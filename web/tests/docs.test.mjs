@@ -148,7 +148,7 @@ for (const [device, options, colorScheme] of [["computer", COMPUTER, "light"], [
     }));
 }
 
-test("after one page, all pages, pictures, old addresses and the search work offline", () =>
+test("after one page, all pages, pictures and the search work offline", () =>
   visit({}, async ({ context, page, faults, url, stopServer }) => {
     // As on a host that redirects NAME.html to NAME.
     faults.set("docs-readme.html", (response) => response.writeHead(308, { Location: "docs-readme" }).end());
@@ -160,8 +160,7 @@ test("after one page, all pages, pictures, old addresses and the search work off
 
     await page.goto(`${url}docs-readme.html`);
     assert.ok(await page.locator("article img").first().evaluate((image) => image.naturalWidth > 0));
-    await page.goto(`${url}docs-scenarios.html`, { waitUntil: "commit" });
-    await page.waitForURL(url + SCENARIOS);
+    await page.goto(url + SCENARIOS);
     await search(page, "kubeadm join");
   }));
 

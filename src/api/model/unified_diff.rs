@@ -133,7 +133,8 @@ fn diff_in_linear_space<'a>(
     }
 }
 
-/// Takes the earliest match, and removes before it adds.
+/// Takes the earliest match, and removes before it adds. Among equally short scripts, that is nearly
+/// always the one that GNU diff prints, and `similar` often picks another.
 fn diff_by_table<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
     // common[i][j]: how many lines old[i..] and new[j..] have in common.
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];

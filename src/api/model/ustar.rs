@@ -1,6 +1,7 @@
 //! The header block that precedes each member of a tar archive, for `tar` and `kubectl cp`.
 //!
-//! Source: POSIX.1-2017, `pax`, "ustar Interchange Format".
+//! Source: POSIX.1-2017, `pax`, "ustar Interchange Format". The crate `tar` takes names as paths of
+//! the host, so an archive could differ on Windows.
 
 use std::ops::Range;
 

@@ -5,7 +5,8 @@
 //! keys protect nothing**: RSA keys are made of primes that are listed in this crate.
 //!
 //! **Why no library.** A run has to make the same keys from the same seed, in a browser too, and
-//! searching for the primes of a cluster's dozens of RSA keys would take too long.
+//! searching for the primes of a cluster's dozens of RSA keys would take too long. The crate `p256` would
+//! add fifteen crates to every build.
 //!
 //! Reading order: [`Certificate`], [`Request`], [`PrivateKey`], [`kubeadm`].
 

@@ -99,13 +99,6 @@ pub enum Dialect {
 }
 
 impl Reader {
-    /// Chooses how `reader` reads the following texts.
-    pub fn set_dialect(&mut self, dialect: Dialect) {
-        self.dialect = dialect;
-    }
-}
-
-impl Reader {
     /// # Errors
     /// As [`read`].
     pub fn read(&mut self, file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
@@ -152,6 +145,11 @@ impl Reader {
         } else {
             documents::read(text, Place::START, self)
         }
+    }
+
+    /// Chooses how the following texts are read.
+    pub fn set_dialect(&mut self, dialect: Dialect) {
+        self.dialect = dialect;
     }
 }
 

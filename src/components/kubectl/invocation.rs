@@ -155,13 +155,6 @@ pub struct Invocation {
 }
 
 impl Invocation {
-    /// Tells a command, before it starts, that its standard output is a file or a pipe.
-    pub fn redirect_output(&mut self) {
-        self.is_output_redirected = true;
-    }
-}
-
-impl Invocation {
     /// A command that has not started. A leading `kubectl` or `k` is dropped.
     pub fn new(line: impl Into<Arc<str>>, workspace: Workspace, defaults: Defaults) -> Self {
         let journal = Journal::default();
@@ -289,5 +282,10 @@ impl Invocation {
             .extend(std::mem::take(&mut self.journal).open_streams().map(|id| Step::Cancel { id }));
         steps.push(Step::Exit { code });
         steps
+    }
+
+    /// Tells a command, before it starts, that its standard output is a file or a pipe.
+    pub fn redirect_output(&mut self) {
+        self.is_output_redirected = true;
     }
 }

@@ -72,7 +72,8 @@ pub fn is_ssh(line: &str) -> bool {
     matches!(line.split_whitespace().next(), Some("ssh" | "scp" | "dcim"))
 }
 
-/// A word as a shell would have to write it.
+/// A word as a shell would have to write it. `shlex` would also quote `app=web`, which learners
+/// read in suggested commands.
 #[must_use]
 pub fn quoted(word: &str) -> String {
     if !word.is_empty() && word.bytes().all(needs_no_quotes) {

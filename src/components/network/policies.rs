@@ -93,14 +93,6 @@ impl Default for Policies {
 }
 
 impl Policies {
-    /// Whether any NetworkPolicy exists. Without one, every connection is allowed.
-    #[must_use]
-    pub fn has_any(&self) -> bool {
-        !self.by_namespace.is_empty() && self.by_namespace.values().any(|known| !known.is_empty())
-    }
-}
-
-impl Policies {
     /// The Pod with this address; `None` for host-network Pods.
     #[must_use]
     pub(crate) fn peer(&self, ip: IpAddr) -> Option<&Peer> {
@@ -158,6 +150,12 @@ impl Policies {
         if self.peers.get(&ip).is_some_and(|peer| *peer.uid == *uid) {
             self.peers.remove(&ip);
         }
+    }
+
+    /// Whether any NetworkPolicy exists. Without one, every connection is allowed.
+    #[must_use]
+    pub fn has_any(&self) -> bool {
+        !self.by_namespace.is_empty() && self.by_namespace.values().any(|known| !known.is_empty())
     }
 }
 

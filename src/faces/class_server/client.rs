@@ -51,14 +51,6 @@ pub struct Address {
 }
 
 impl Address {
-    /// The secret of the seat, if the address is a person's own link.
-    #[must_use]
-    pub fn seat_secret(&self) -> Option<&str> {
-        self.seat_secret.as_deref()
-    }
-}
-
-impl Address {
     /// Without a scheme it is `https`.
     pub fn parse(text: &str) -> Result<Self> {
         let (without_fragment, fragment) = text.split_once('#').unwrap_or((text, ""));
@@ -130,6 +122,12 @@ impl Address {
         let (_, connection) = stream.get_ref();
         let certificate = connection.peer_certificates().and_then(<[_]>::first);
         Ok(certificate.map(|certificate| tls::fingerprint(certificate)))
+    }
+
+    /// The secret of the seat, if the address is a person's own link.
+    #[must_use]
+    pub fn seat_secret(&self) -> Option<&str> {
+        self.seat_secret.as_deref()
     }
 }
 

@@ -19,7 +19,7 @@ const CHART_COLUMNS: [usize; 2] = [80, 140];
 pub(crate) enum Stream {
     Stdout,
     Stderr,
-    /// A writer of the library's caller, which is never taken for a terminal.
+    /// A writer of the caller's own, which is never taken for a terminal.
     Other,
 }
 

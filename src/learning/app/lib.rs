@@ -21,9 +21,6 @@
 //! | [`pane`] | what the other panes show |
 //! | [`web`] [`plain`] [`handout`] | all this as data for a web page, as lines of text, and on paper |
 //! | [`outgoing`] | the check of everything that is passed on to other people |
-//!
-//! This crate is internal, and only what `podlab::` exports is promised to users. A type that is
-//! exported gets new methods in a trait that is not, such as [`locale::Locale`].
 
 pub mod action;
 pub mod background;

@@ -1,5 +1,5 @@
 //! Why a scenario does not load: in words for its author, and as data for the lint, which repairs a
-//! copy so that it can read on. Callers of the library get the words as a [`LoadError`](crate::LoadError).
+//! copy so that it can read on. Other crates get the words as a [`LoadError`](crate::LoadError).
 
 use podlab_model::yaml::Place;
 

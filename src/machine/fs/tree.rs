@@ -169,28 +169,6 @@ impl Default for Directory {
 }
 
 impl Directory {
-    /// The parts of the path to which `path` leads, whether or not anything is there. `None` for a loop
-    /// of links.
-    #[must_use]
-    pub fn without_links(&self, path: &str) -> Option<Vec<String>> {
-        let mut parts = super::path::parts("/", path);
-        // Source: `MAXSYMLINKS` of Linux.
-        for _ in 0..40 {
-            let link = (1..=parts.len()).find_map(|length| match self.get(&parts[..length]) {
-                Some(Node::Link(target)) => Some((length, target)),
-                _ => None,
-            });
-            let Some((length, target)) = link else { return Some(parts) };
-
-            let rest = parts.split_off(length);
-            parts = super::path::parts(&parts[..length - 1].join("/"), target);
-            parts.extend(rest);
-        }
-        None
-    }
-}
-
-impl Directory {
     /// An empty folder with these permission bits.
     #[must_use]
     pub fn with_mode(mode: u16) -> Self {
@@ -349,6 +327,26 @@ impl Directory {
     #[must_use]
     pub fn size(&self) -> u64 {
         self.entries.values().map(Node::size).sum()
+    }
+
+    /// The parts of the path to which `path` leads, whether or not anything is there. `None` for a loop
+    /// of links.
+    #[must_use]
+    pub fn without_links(&self, path: &str) -> Option<Vec<String>> {
+        let mut parts = super::path::parts("/", path);
+        // Source: `MAXSYMLINKS` of Linux.
+        for _ in 0..40 {
+            let link = (1..=parts.len()).find_map(|length| match self.get(&parts[..length]) {
+                Some(Node::Link(target)) => Some((length, target)),
+                _ => None,
+            });
+            let Some((length, target)) = link else { return Some(parts) };
+
+            let rest = parts.split_off(length);
+            parts = super::path::parts(&parts[..length - 1].join("/"), target);
+            parts.extend(rest);
+        }
+        None
     }
 }
 

@@ -98,6 +98,7 @@ fn only_the_teacher_merges_and_only_a_guest_with_a_person_of_the_roster() {
     assert_eq!([merge(&server, &ada, &grace), merge(&server, &guest, "NOBODY")], [400, 400]);
     let request =
         json!({"client": 1, "since": 0, "plea": {"merge": {"guest": guest, "person": ada}}});
-    let (_, view) = server.request("api/seat", &guest, request);
+    assert_eq!(server.request("api/seat", &guest, request).0, 400);
+    let (_, view) = server.request("api/seat", &guest, action(Value::Null));
     assert!(view.contains("Eve") && !view.contains("Ada") && !view.contains(&ada), "{view}");
 }

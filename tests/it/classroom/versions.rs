@@ -11,6 +11,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use serde_json::{Value, json};
 
 use super::server::Server;
+use crate::harness::podlab;
 
 #[test]
 fn every_request_of_another_version_is_refused_and_has_no_effect() {
@@ -82,4 +83,17 @@ fn a_saved_seat_uploads_nothing_to_an_older_server_and_keeps_its_work() {
     assert_eq!(calls.borrow().len(), 1);
     let work = |text: &str| serde_json::from_str::<Value>(text).unwrap()["attempt"]["local"].take();
     assert_eq!(work(&client.saved_text())["inputs"], work(saved)["inputs"]);
+}
+
+#[test]
+fn a_class_does_not_start_with_the_web_app_of_another_version() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::create_dir(folder.path().join("site")).unwrap();
+    for name in ["index.html", "module-file.js"] {
+        std::fs::write(folder.path().join("site").join(name), "").unwrap();
+    }
+
+    let (code, printed) = podlab(folder.path(), "classroom hello-pod --site site");
+    assert!(code == 2 && printed.contains(PODLAB_VERSION), "{printed}");
+    assert!(!folder.path().join("classroom.db").exists());
 }

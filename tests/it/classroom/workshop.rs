@@ -345,10 +345,9 @@ spec:
 
 #[slow]
 #[test]
-fn a_participant_gets_a_waiting_failure_in_a_form_that_earlier_releases_load() {
+fn a_participants_failure_waits_for_their_answer() {
     let mut room = Room::with(&["worker-dies"]);
     let ada = room.join_in_second_lesson("Ada", "heartbeat");
-    assert!(!room.received.borrow().contains("afterStep"));
 
     let is_on = |app: &App| app.session().unwrap().cluster().is_on("node-1");
     room.does(ada, "wait:30s", "");

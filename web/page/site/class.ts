@@ -97,9 +97,11 @@ export async function enter(): Promise<Request> {
 /** Makes the seat of a person's own link that of this browser, where somebody else may have sat before. */
 async function followLink(code: string) {
   const { status, body } = await askToJoin(code, "", "");
+  // With 400 the link may be right: the page has another version than the server, which says so.
+  const serversText = status === 400 ? body : "";
   const refusal = status === 410 ? "classEnded" : "unknownLink";
-  if (status !== 200) sessionStorage.setItem(REFUSAL_KEY, status === 0 || status >= 500 ? "noClass" : refusal);
-  const secret: string = status === 200 ? JSON.parse(body).secret : await join(code);
+  if (status !== 200 && !serversText) sessionStorage.setItem(REFUSAL_KEY, status === 0 || status >= 500 ? "noClass" : refusal);
+  const secret: string = status === 200 ? JSON.parse(body).secret : await join(code, serversText);
 
   // The link is a key to the seat, and a neighbour can read the address bar.
   history.replaceState(null, "", location.pathname);
@@ -112,7 +114,7 @@ async function followLink(code: string) {
 }
 
 /** Shows the form, and returns the secret of the seat. */
-function join(code: string) {
+function join(code: string, serversText = "") {
   const nonce = randomNumbers(6).join("-");
   const refusal = sessionStorage.getItem(REFUSAL_KEY) as TextId | null;
   sessionStorage.removeItem(REFUSAL_KEY);
@@ -124,6 +126,6 @@ function join(code: string) {
       joinForm.value = status === 200 ? null : { code, refusal: known ? text(known) : body, submit };
       if (status === 200) resolve(JSON.parse(body).secret);
     };
-    joinForm.value = { code, refusal: refusal ? text(refusal) : "", submit };
+    joinForm.value = { code, refusal: refusal ? text(refusal) : serversText, submit };
   });
 }

@@ -56,15 +56,6 @@ pub enum NextAction {
 }
 
 impl Load {
-    /// When each request that has not ended was first sent, and for how many requests it stands.
-    pub fn open_requests(&self) -> impl Iterator<Item = (SimTime, u64)> {
-        self.in_flight
-            .values()
-            .map(|attempt| (attempt.first_sent_at, u64::from(self.spec.weight())))
-    }
-}
-
-impl Load {
     #[must_use]
     pub fn new(spec: LoadSpec) -> Self {
         Self {
@@ -252,6 +243,13 @@ impl Load {
     #[must_use]
     pub fn answer_times(&self) -> &SortedMap<u64, u64> {
         &self.answer_times
+    }
+
+    /// When each request that has not ended was first sent, and for how many requests it stands.
+    pub fn open_requests(&self) -> impl Iterator<Item = (SimTime, u64)> {
+        self.in_flight
+            .values()
+            .map(|attempt| (attempt.first_sent_at, u64::from(self.spec.weight())))
     }
 }
 

@@ -24,7 +24,7 @@ use podlab_classroom::course::ClassCourse;
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::programme::Pace;
-use podlab_classroom::protocol::grouped;
+use podlab_classroom::protocol::{PODLAB_VERSION, grouped};
 use podlab_classroom::schedule::{Schedule, Term};
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Size, catalog};
@@ -44,6 +44,8 @@ const NO_SITE: &str = "\
 Only terminals can join: this podlab was built without the web app.
 To build the web app, run this in podlab's source folder and restart the class.
 It requires Node 26 and Python 3, and takes about ten minutes:";
+/// `web/build.mjs` writes it into a site.
+const SITE_VERSION_FILE: &str = "podlab-version.txt";
 /// After a restart all seats connect at once.
 const BACKLOG: u32 = 8192;
 pub(crate) const DEFAULT_DURATION: SimDuration = SimDuration::from_secs(12 * 3_600);
@@ -192,7 +194,7 @@ pub(crate) fn classroom(
     course.texts = programme::course(&args.lessons)?.and_then(ClassCourse::of);
     let site = match web::command_for_missing_site()?.filter(|_| args.site.is_none()) {
         Some(command) => writeln!(out, "{NO_SITE}\n\n  {command}\n").map(|()| None)?,
-        None => Some(web::site(args.site.clone())?),
+        None => Some(of_this_version(web::site(args.site.clone())?)?),
     };
 
     // A seat has two connections at most, and a full class may still let in half as many again.
@@ -218,6 +220,21 @@ pub(crate) fn classroom(
     // A replay may still be running on a blocking thread, and nobody needs its result.
     runtime.shutdown_background();
     Ok(served.map(|()| 0)?)
+}
+
+/// The server would refuse every browser that has loaded the web app of another version, and
+/// reloading could not help.
+fn of_this_version(site: Site) -> Result<Site, Failure> {
+    let content = |wanted| site.files().find(|(name, _)| *name == wanted).map(|(_, bytes)| bytes);
+    let has_module = content("module-file.js").is_some();
+
+    if has_module && content(SITE_VERSION_FILE) != Some(PODLAB_VERSION.as_bytes()) {
+        return Err(Failure::input(format!(
+            "the web app is not that of podlab {PODLAB_VERSION}, which a class requires; build it \
+             again with `node web/build.mjs`, or choose another with --site"
+        )));
+    }
+    Ok(site)
 }
 
 fn programme(names: &[String], sharing: SharingOptions) -> Result<Vec<Arc<ClassLesson>>, Failure> {
@@ -333,7 +350,8 @@ async fn open_class(
             let (name, seats) = (&args.class, class.seats.len());
             let noun = if seats == 1 { "participant" } else { "participants" };
             remarks.push(format!(
-                "Resuming class \"{name}\" with {seats} {noun}. --class NAME starts another."
+                "Resuming class \"{name}\" with {seats} {noun}. It requires podlab \
+                 {PODLAB_VERSION} on every device. --class NAME starts another."
             ));
         }
 

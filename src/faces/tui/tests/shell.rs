@@ -212,6 +212,27 @@ fn commands_from_before_the_workstation_stand_above_the_first_prompt() {
     );
 }
 
+#[test]
+fn a_command_from_before_the_workstation_that_waits_for_keys_is_ended_once() {
+    for line in ["get namespaces --watch", "edit namespace default", "ssh node-1"] {
+        let mut earlier = SANDBOX.clone();
+        let number = earlier.kubectl_at_terminal(line);
+        earlier.run_for(SimDuration::from_secs(5));
+        assert_eq!(earlier.cluster().outcome_of(number), None, "{line}");
+
+        let mut app = app(Language::English, plain());
+        app.attach(earlier);
+        frame(&mut app, "wait:1s wait:1s wait:1s", SMALL);
+
+        let session = app.session().unwrap();
+        let endings = session
+            .learner_inputs()
+            .filter(|entry| matches!(entry.input, Input::Interrupt { .. } | Input::Edited { .. }));
+        assert_eq!(endings.count(), 1, "{line}");
+        assert!(session.cluster().outcome_of(number).is_some(), "{line}");
+    }
+}
+
 #[slow]
 #[test]
 fn the_task_of_an_exam_is_whole_beside_or_above_an_editor() {

@@ -45,14 +45,6 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Whether the app wrote a file with this name to the workstation during an attempt.
-    #[must_use]
-    pub fn writes_file(&self, file: &str) -> bool {
-        self.entries.iter().any(|entry| matches!(&entry.input, Some(Input::WriteFile { name, .. }) if name.rsplit('/').next() == Some(file)))
-    }
-}
-
-impl Attempt {
     /// An attempt in which nothing was done yet.
     #[must_use]
     pub fn new(scenario: Arc<Scenario>, seed: u64) -> Self {
@@ -138,5 +130,11 @@ impl Attempt {
 
         let source = format!("{}.yaml", self.scenario.name()).into();
         Header { source, class: None, ..self.header.clone() }.line() + &self.lines()
+    }
+
+    /// Whether the app wrote a file with this name to the workstation during an attempt.
+    #[must_use]
+    pub fn writes_file(&self, file: &str) -> bool {
+        self.entries.iter().any(|entry| matches!(&entry.input, Some(Input::WriteFile { name, .. }) if name.rsplit('/').next() == Some(file)))
     }
 }
