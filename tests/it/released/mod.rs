@@ -239,9 +239,9 @@ fn every_input_of_the_attempts_is_read() {
         let lines = lines.filter(|line| line.get("input").is_some() || line.get("files").is_some());
 
         // Runs of keys are joined anew when an attempt is written, so each letter stands alone.
-        let split = |line: Value| match line["input"]["keyRun"]["keys"].as_str() {
-            Some(keys) => keys.chars().map(|key| key.to_string().into()).collect(),
-            None => vec![line],
+        let split = |line: Value| match keys_in(&format!("{line}\n")).as_str() {
+            "" => vec![line],
+            keys => keys.chars().map(|key| key.to_string().into()).collect(),
         };
         lines.flat_map(split).collect()
     };
