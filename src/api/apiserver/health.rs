@@ -85,7 +85,7 @@ impl Health {
 
 impl ApiServer {
     /// `/livez`. `etcd_is_healthy` is whether the server's etcd member completed a linearizable
-    /// read within [`ETCD_TIMEOUT`].
+    /// read in time.
     #[must_use]
     pub fn livez(&self, etcd_is_healthy: bool) -> Health {
         let mut checks = vec![

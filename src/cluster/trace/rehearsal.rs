@@ -83,7 +83,9 @@ impl Stage {
     }
 }
 
-/// Like [`Cluster::rehearse`], with the copy, which has the calls that the server made in vain.
+/// Hands a request to the process that listens at an address of a machine, in a copy, and waits up
+/// to `patience` for what it does. The copy has the calls that the server made in vain. `None` if
+/// nothing listens there.
 #[must_use]
 pub fn rehearse_in_copy(
     cluster: &Cluster,

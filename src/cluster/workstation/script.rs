@@ -56,7 +56,7 @@ impl ScriptRun {
         &self.output
     }
 
-    /// Like [`Self::output_by_stream`], without the first `offset` bytes.
+    /// The output after the first `offset` bytes, in pieces that each went to one stream.
     pub fn output_from(&self, offset: usize) -> impl Iterator<Item = (LogStream, &[u8])> {
         let offset = offset.min(self.output.len());
         let begun = self.stream_starts.partition_point(|(_, start)| *start <= offset);

@@ -1,5 +1,5 @@
 //! The scripts that a lesson runs for its steps: the `setup` of each one that the learner arrives
-//! at, and the solution of each one that is [skipped](Run::catch_up).
+//! at, and the solution of each one that is [skipped](crate::Run::catch_up).
 //!
 //! **Invariants.** One script runs at a time, in the order of the steps. No goal is checked before
 //! its step is set up. A setup that fails is tried again until it succeeds or its step is skipped.

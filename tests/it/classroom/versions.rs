@@ -89,7 +89,7 @@ fn a_saved_seat_uploads_nothing_to_an_older_server_and_keeps_its_work() {
 fn a_class_does_not_start_with_the_web_app_of_another_version() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::create_dir(folder.path().join("site")).unwrap();
-    for name in ["index.html", "module-file.js"] {
+    for name in ["index.html", "service-worker.js", "module-file.js"] {
         std::fs::write(folder.path().join("site").join(name), "").unwrap();
     }
 

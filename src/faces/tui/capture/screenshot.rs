@@ -44,10 +44,10 @@ pub enum ScreenshotError {
     Io(#[from] io::Error),
 }
 
-/// Like [`screenshot`], for a learner who prefers lessons in that language, and with that keyboard.
+/// Renders a screen without a terminal, for a learner who prefers lessons in that language.
 ///
 /// # Errors
-/// As [`screenshot`].
+/// When a key does not exist or the scenario's cluster cannot be built.
 pub fn screenshot_in(
     shot: Screenshot,
     preferred: LanguageTag,

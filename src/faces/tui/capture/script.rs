@@ -51,10 +51,10 @@ enum Problem {
     Empty,
 }
 
-/// Like [`film`], for a learner who prefers lessons in that language, and with that keyboard.
+/// Plays `script` from the screen that `shot` shows, with time running.
 ///
 /// # Errors
-/// As [`film`].
+/// With the number of a line that is no step, or whose text is not on the screen.
 pub fn film_in(
     shot: Screenshot,
     script: &str,
