@@ -29,8 +29,9 @@ impl Sender {
             older_server(&format!("podlab {PODLAB_VERSION}"))
         } else {
             format!(
-                "This class requires podlab {PODLAB_VERSION}, and accepts no work from your older \
-                 version. In a browser, reload the page. In a terminal, upgrade podlab and join again."
+                "This class requires podlab {PODLAB_VERSION}, and yours is older. In a browser, \
+                 reload the page. In a terminal, upgrade podlab and join again. Any work is kept \
+                 and sent then."
             )
         };
         // Every release shows the message of this status, and does not report an outage.
