@@ -231,6 +231,35 @@ fn attempts_are_graded_as_they_were() {
     }
 }
 
+/// The instants at which keys were typed, by the rules for key runs in `docs/reference/formats.md`.
+fn key_times(attempt: &str) -> Vec<u64> {
+    const DIGITS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
+    let mut times = Vec::new();
+    for line in attempt.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()) {
+        let input = &line["input"];
+        if input["keys"].is_null() && input["keyRun"].is_null() {
+            continue;
+        }
+
+        let mut at = line["at"].as_u64().unwrap();
+        times.push(at);
+        let mut shift = 0;
+        for letter in input["keyRun"]["gaps"].as_str().unwrap_or_default().chars() {
+            let digit = DIGITS.find(letter).unwrap() as u64;
+            at += (digit % 32) << shift;
+            shift += 5;
+            if digit < 32 {
+                times.push(at);
+                shift = 0;
+            }
+        }
+    }
+    // A run may leave out its last gaps of zero.
+    times.dedup();
+    times
+}
+
 #[slow]
 #[test]
 fn every_input_of_the_attempts_is_read() {
@@ -252,6 +281,7 @@ fn every_input_of_the_attempts_is_read() {
             let text = fs::read_to_string(entry.unwrap().path()).unwrap();
             let written = Attempt::parse("sample", &text).unwrap().lines();
             assert_eq!(inputs(&written), inputs(&text));
+            assert_eq!(key_times(&written), key_times(&text));
             all += &(keys_in(&text) + &text);
         }
 
