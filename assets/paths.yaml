@@ -1,7 +1,7 @@
 # The paths of the home screen. Domains and weights are those of the CNCF's curricula (CKA and CKAD v1.35, KCNA).
 # The core of a path comes first. Its lessons, and those of a domain, stand in the order of the tracks.
 - name: then-and-now
-  title: {en: Then and now, zh-Hant: 過去與現在, zh-Hans: 过去与现在}
+  title: {en: v1 and today, zh-Hant: v1 與現在, zh-Hans: v1 与现在}
   sections:
   - title: {en: Desired state, zh-Hant: 期望狀態, zh-Hans: 期望状态}
     about:

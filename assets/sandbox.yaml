@@ -60,7 +60,7 @@ spec:
 
         - Type any **kubectl** command. `ls` lists your files; try `apply -f job.yaml`.
         - `? x` breaks something: power off a node, stop etcd, cut the network.
-        - `? tab` goes to the next view. **Requests** shows the visitors' requests, and which of them failed.
+        - `? tab` goes to the next view. **Timeline** shows what happened, and which requests failed.
         - `? space` pauses. Look back in time with `? [`, then press `? r` to rewind to that moment. `? f` forks the cluster
           to compare two outcomes.
         - `? w` explains **why** the selected object is in its current state.
@@ -69,7 +69,7 @@ spec:
 
         - 直接輸入任何 **kubectl** 指令。`ls` 列出你的檔案；試試 `apply -f job.yaml`。
         - `? x` 製造故障：關掉節點電源、停掉 etcd、切斷網路。
-        - `? tab` 切換到下一個畫面。**請求**畫面顯示訪客的請求，以及哪些失敗了。
+        - `? tab` 切換到下一個畫面。**時間軸**顯示發生了什麼，以及哪些請求失敗了。
         - `? space` 暫停。用 `? [` 往回看，再按 `? r` 倒轉到那一刻。`? f` 把叢集分岔，比較兩種結果。
         - `? w` 說明選中的物件**為什麼**是現在的狀態。
       zh-Hans: |
@@ -77,7 +77,7 @@ spec:
 
         - 直接输入任何 **kubectl** 命令。`ls` 列出你的文件；试试 `apply -f job.yaml`。
         - `? x` 制造故障：关掉节点电源、停掉 etcd、切断网络。
-        - `? tab` 切换到下一个视图。**请求**视图显示访客的请求，以及哪些失败了。
+        - `? tab` 切换到下一个视图。**时间线**显示发生了什么，以及哪些请求失败了。
         - `? space` 暂停。用 `? [` 往回看，再按 `? r` 倒转到那一刻。`? f` 把集群分岔，比较两种结果。
         - `? w` 说明选中的对象**为什么**是现在的状态。
   solutions: []

@@ -11,7 +11,7 @@ use podlab_app::symbols::Glyphs;
 use podlab_cli::play::{Options, app};
 use podlab_engine::SimDuration;
 use podlab_scenario::{Scenario, catalog, load};
-use podlab_tui::app::{App, keyboard};
+use podlab_tui::app::TerminalApp;
 use podlab_tui::theme::{Colours, Theme};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -36,27 +36,26 @@ fn large_sandbox() -> Arc<Scenario> {
     Arc::new(load("bench.yaml", &text).expect("the sandbox loads"))
 }
 
-fn open(scenario: Arc<Scenario>) -> App {
+fn open(scenario: Arc<Scenario>) -> TerminalApp {
     let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
     let mut app = app(Some(scenario), options).expect("the scenario opens");
     assert!(app.session().is_some_and(|session| session.lesson().is_sandbox()));
 
     app.on(Event::Resize(AREA.width, AREA.height));
-    keyboard::give_to_shell(&mut app);
     app
 }
 
-fn press_and_draw(app: &mut App, key: KeyCode) -> Buffer {
+fn press_and_draw(app: &mut TerminalApp, key: KeyCode) -> Buffer {
     let mut buffer = Buffer::empty(AREA);
     app.on(Event::Key(KeyEvent::from(key)));
-    app.settle();
+    app.follow_session();
     app.draw(AREA, &mut buffer);
     buffer
 }
 
 /// Moves the selection while the clock runs.
-fn select(bencher: Bencher<'_, '_>, app: App) {
+fn select(bencher: Bencher<'_, '_>, app: TerminalApp) {
     let app = RefCell::new(app);
     let pause = || app.borrow_mut().session_mut().expect("a session is open").run_for(PAUSE);
     bencher

@@ -3,16 +3,19 @@
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use crossterm::event::{Event, KeyCode, KeyEvent};
+use crossterm::event::Event;
 use divan::Bencher;
 // It links the simulated programs.
 use podlab as _;
+use podlab_app::command::Command;
 use podlab_app::symbols::Glyphs;
+use podlab_app::view_name::View;
 use podlab_cli::play::{Options, app};
 use podlab_engine::SimDuration;
+use podlab_model::Kind;
 use podlab_scenario::load::load;
 use podlab_scenario::{Scenario, catalog};
-use podlab_tui::app::App;
+use podlab_tui::TerminalApp;
 use podlab_tui::theme::{Colours, Theme};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -39,7 +42,7 @@ fn crowded_sandbox() -> Arc<Scenario> {
     Arc::new(load("sandbox.yaml", &large.replacen(probe, "", 1)).expect("the sandbox loads"))
 }
 
-fn app_after_keys(scenario: Arc<Scenario>, keys: &[KeyCode]) -> App {
+fn app_at(scenario: Arc<Scenario>, view: View) -> TerminalApp {
     let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
     let mut app = app(Some(scenario), options).expect("the scenario opens");
@@ -47,15 +50,13 @@ fn app_after_keys(scenario: Arc<Scenario>, keys: &[KeyCode]) -> App {
     session.run_for(BOOT);
     session.pace_mut().pause();
     app.on(Event::Resize(AREA.width, AREA.height));
-    for key in keys {
-        app.on(Event::Key(KeyEvent::from(*key)));
-        app.settle();
-    }
+    app.update(Command::View(view));
+    app.follow_session();
     app
 }
 
-fn draw(bencher: Bencher<'_, '_>, keys: &[KeyCode]) {
-    let mut app = app_after_keys(crowded_sandbox(), keys);
+fn draw(bencher: Bencher<'_, '_>, view: View) {
+    let mut app = app_at(crowded_sandbox(), view);
     bencher.bench_local(|| {
         let mut buffer = Buffer::empty(AREA);
         app.draw(AREA, &mut buffer);
@@ -67,12 +68,12 @@ fn draw(bencher: Bencher<'_, '_>, keys: &[KeyCode]) {
 /// simulation between two frames is not timed.
 fn draw_while_running(bencher: Bencher<'_, '_>, lesson: &str) {
     let scenario = catalog::find(lesson).expect("the lessons load").expect("the lesson exists");
-    let app = RefCell::new(app_after_keys(scenario, &[]));
+    let app = RefCell::new(app_at(scenario, View::Lesson));
     let advance = || app.borrow_mut().session_mut().expect("a session is open").run_for(FRAME);
 
     bencher.with_inputs(advance).bench_local_values(|()| {
         let mut buffer = Buffer::empty(AREA);
-        app.borrow_mut().settle();
+        app.borrow_mut().follow_session();
         app.borrow_mut().draw(AREA, &mut buffer);
         buffer
     });
@@ -92,11 +93,11 @@ fn hall(bencher: Bencher<'_, '_>) {
 /// Every node with its Pods.
 #[divan::bench(sample_count = 20)]
 fn topology(bencher: Bencher<'_, '_>) {
-    draw(bencher, &[KeyCode::Char('2')]);
+    draw(bencher, View::Topology);
 }
 
 /// Every Pod, a line each.
 #[divan::bench(sample_count = 20)]
 fn table_of_pods(bencher: Bencher<'_, '_>) {
-    draw(bencher, &[KeyCode::Char('3')]);
+    draw(bencher, View::Table(Kind::Pod));
 }

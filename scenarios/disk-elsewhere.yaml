@@ -202,20 +202,21 @@ spec:
       zh-Hans: "输入 `kubectl set image deployment ledger app=podlab/web:2`"
   - say:
       en: |
-        While the old Pod uses the disk, the new Pod can't start, and its events show a `Multi-Attach error`. A
+        While the old Pod uses the disk, the new Pod can't start, and its events show a `Multi-Attach error` (in newer
+        Kubernetes versions, `Waiting for detach`). A
         **VolumeAttachment** records which node the disk is attached to:
 
             kubectl get volumeattachments
 
         **Your task:** change the Deployment's `strategy` so that this rollout and future rollouts can finish.
       zh-Hant: |
-        只要舊的 Pod 還在使用磁碟，新的 Pod 就無法啟動，它的事件會顯示 `Multi-Attach error`。**VolumeAttachment** 記錄了磁碟在哪個節點上：
+        只要舊的 Pod 還在使用磁碟，新的 Pod 就無法啟動，它的事件會顯示 `Multi-Attach error`（較新的 Kubernetes 版本則是 `Waiting for detach`）。**VolumeAttachment** 記錄了磁碟在哪個節點上：
 
             kubectl get volumeattachments
 
         **任務**：修改 Deployment 的 `strategy`，讓這次和以後的更版都能完成。
       zh-Hans: |
-        只要旧 Pod 还在使用磁盘，新 Pod 就无法启动，它的事件会显示 `Multi-Attach error`。**VolumeAttachment** 记录了磁盘在哪个节点上：
+        只要旧 Pod 还在使用磁盘，新 Pod 就无法启动，它的事件会显示 `Multi-Attach error`（较新的 Kubernetes 版本则是 `Waiting for detach`）。**VolumeAttachment** 记录了磁盘在哪个节点上：
 
             kubectl get volumeattachments
 
@@ -455,7 +456,8 @@ spec:
   debrief:
     en: |
       - A cloud disk belongs to one zone, so its Pod stays **Pending** unless a node in that zone is available.
-      - A disk attaches to one node at a time, so if a rollout reports `Multi-Attach error`, use `Recreate` or a
+      - A disk attaches to one node at a time, so if a rollout reports `Multi-Attach error` or
+        `Waiting for detach`, use `Recreate` or a
         StatefulSet.
       - If the disk's node fails, make sure that the machine is off, and then add the `out-of-service` taint.
 
@@ -467,7 +469,7 @@ spec:
       Read more on kubernetes.io: [Access Modes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes)
     zh-Hant: |
       - 雲端磁碟屬於一個可用區，那一區沒有可用的節點時，它的 Pod 就會停在 **Pending**。
-      - 磁碟一次只連接一個節點，所以更版時若出現 `Multi-Attach error`，請改用 `Recreate` 策略或 StatefulSet。
+      - 磁碟一次只連接一個節點，所以更版時若出現 `Multi-Attach error` 或 `Waiting for detach`，請改用 `Recreate` 策略或 StatefulSet。
       - 如果磁碟所在的節點故障，請先確定機器已關機，再加上 `out-of-service` 污點。
 
       節點修好後記得移除污點。強制刪除 Pod 也行，但磁碟要再等 6 分鐘。
@@ -477,7 +479,7 @@ spec:
       延伸閱讀（kubernetes.io）：[存取模式](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes)
     zh-Hans: |
       - 云盘属于一个可用区，那个区没有可用的节点时，它的 Pod 就会停在 **Pending**。
-      - 磁盘一次只挂接一个节点，所以上线时若出现 `Multi-Attach error`，请改用 `Recreate` 策略或 StatefulSet。
+      - 磁盘一次只挂接一个节点，所以上线时若出现 `Multi-Attach error` 或 `Waiting for detach`，请改用 `Recreate` 策略或 StatefulSet。
       - 如果磁盘所在的节点故障，请先确认机器已关机，再添加 `out-of-service` 污点。
 
       节点修好后记得移除污点。强制删除 Pod 也行，但磁盘要再等 6 分钟。

@@ -11,7 +11,7 @@ await visit({ viewport: { width: 1280, height: 760 }, colorScheme: "light", serv
   await sees("Everything is healthy");
   await page.locator(".card.as-pod[data-key*=web]").first().click();
   await page.locator(".card-menu").getByRole("button", { name: "SIGTERM" }).click();
-  await sees("With a 10s preStop sleep");
+  await sees("try a 10s preStop sleep");
   await sees("finished");
   await page.mouse.move(0, 0);
   await page.screenshot({ path: PICTURE, caret: "initial" });

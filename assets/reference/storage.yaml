@@ -467,7 +467,7 @@ entries:
       - `ReadWriteMany` (RWX): many nodes, for writing too.
       - `ReadWriteOncePod` (RWOP): one Pod.
 
-      `ReadWriteOnce` does not mean one Pod: several Pods on the same node can share the volume. A Pod on another node waits with a `Multi-Attach error`. The storage must support the mode. Most cloud disks serve one node, so `ReadWriteMany` usually needs a file server such as NFS.
+      `ReadWriteOnce` does not mean one Pod: several Pods on the same node can share the volume. A Pod on another node waits with a `Multi-Attach error` (in newer versions, `Waiting for detach`). The storage must support the mode. Most cloud disks serve one node, so `ReadWriteMany` usually needs a file server such as NFS.
     zh-Hant: |
       存取模式（access mode）規定同一時間可以有多少節點或 Pod 掛載一個 PersistentVolume。
 
@@ -476,7 +476,7 @@ entries:
       - `ReadWriteMany`（RWX）：多個節點，也能寫入。
       - `ReadWriteOncePod`（RWOP）：一個 Pod。
 
-      `ReadWriteOnce` 不是指一個 Pod：同一個節點上的多個 Pod 可以共用這個磁碟區。其他節點上的 Pod 則會等待，並出現 `Multi-Attach error`。儲存系統必須支援所選的模式。大多數雲端磁碟只能給一個節點使用，所以 `ReadWriteMany` 通常需要 NFS 之類的檔案伺服器。
+      `ReadWriteOnce` 不是指一個 Pod：同一個節點上的多個 Pod 可以共用這個磁碟區。其他節點上的 Pod 則會等待，並出現 `Multi-Attach error`（較新的版本是 `Waiting for detach`）。儲存系統必須支援所選的模式。大多數雲端磁碟只能給一個節點使用，所以 `ReadWriteMany` 通常需要 NFS 之類的檔案伺服器。
     zh-Hans: |
       访问模式（access mode）规定同一时间可以有多少节点或 Pod 挂载一个持久卷。
 
@@ -485,7 +485,7 @@ entries:
       - `ReadWriteMany`（RWX）：多个节点，可读写。
       - `ReadWriteOncePod`（RWOP）：一个 Pod。
 
-      `ReadWriteOnce` 并不是指一个 Pod：同一节点上的多个 Pod 可以共用该卷。其他节点上的 Pod 则会等待，并报 `Multi-Attach error`。存储本身必须支持所选模式。多数云硬盘只能供一个节点使用，所以 `ReadWriteMany` 通常需要 NFS 这类文件服务器。
+      `ReadWriteOnce` 并不是指一个 Pod：同一节点上的多个 Pod 可以共用该卷。其他节点上的 Pod 则会等待，并报 `Multi-Attach error`（较新的版本是 `Waiting for detach`）。存储本身必须支持所选模式。多数云硬盘只能供一个节点使用，所以 `ReadWriteMany` 通常需要 NFS 这类文件服务器。
   diagram: |
     node-1  Pod ---+
             Pod ---+--> ReadWriteOnce

@@ -38,22 +38,45 @@ spec:
     break: no-endpoints
     target: web
     for: 10s
+    expect: {requestsLost: ">= 90", secondsWithoutPod: 0}
     say:
-      en: >-
-        For 10s, a typo in the Service's selector makes it match no Pod. Both web Pods are healthy, but watch the
-        requests: they fail until the selector is corrected.
-      zh-Hant: 接下來 10 秒，Service 的選擇器打錯了字，選不到任何 Pod。兩個 web Pod 都很健康，但請注意請求：選擇器修正之前，它們都會失敗。
-      zh-Hans: 接下来 10 秒，Service 的选择器打错了字，选不到任何 Pod。两个 web Pod 都很健康，但请注意请求：选择器修正之前，它们都会失败。
+      en: For 10s, a typo in the Service's selector makes it match no Pod. Both web Pods stay healthy.
+      zh-Hant: 接下來 10 秒，Service 的選擇器打錯了字，選不到任何 Pod。兩個 web Pod 都仍然健康。
+      zh-Hans: 接下来 10 秒，Service 的选择器打错了字，选不到任何 Pod。两个 web Pod 都仍然健康。
+    predict:
+      ask: {en: "Do customers notice?", zh-Hant: 顧客會察覺嗎？, zh-Hans: 顾客会察觉吗？}
+      options:
+      - {en: "No, the old Pods keep serving", zh-Hant: 不會，原本的 Pod 繼續服務, zh-Hans: 不会，原来的 Pod 继续服务}
+      - {en: "Yes, their requests fail", zh-Hant: 會，請求都會失敗, zh-Hans: 会，请求都会失败}
+      answer: Yes, their requests fail
+      because:
+        en: >-
+          Unlike a rollout, a change to a Service has no old version to fall back on. It lost both endpoints, and
+          requests failed until the selector was corrected.
+        zh-Hant: 修改 Service 和滾動更新不同，沒有舊版本可以頂著。它失去了兩個端點，選擇器修正之前，請求都失敗了。
+        zh-Hans: 修改 Service 和滚动更新不同，没有旧版本可以顶着。它失去了两个端点，选择器修正之前，请求都失败了。
   - at: 1m25s
     break: volume-full
     target: db
     for: 10s
+    expect: {error: No space left on device, secondsWithoutPod: 0}
     say:
-      en: >-
-        A large file fills db's volume, so writes fail until it is removed 10s later. The Pod stays ready, and this web
-        server does not use db, so no request fails.
-      zh-Hant: 一個大檔案佔滿 db 的磁碟區，寫入會失敗，直到 10 秒後檔案被移除。Pod 仍是就緒，而這個 web 並不使用 db，所以沒有請求失敗。
-      zh-Hans: 一个大文件占满 db 的卷，写入会失败，直到 10 秒后文件被移除。Pod 仍是就绪，而这个 web 并不使用 db，所以没有请求失败。
+      en: A large file fills db's volume for 10s. db has no probes, and web does not use db.
+      zh-Hant: 一個大檔案會佔滿 db 的磁碟區 10 秒。db 沒有任何探測，web 也不使用 db。
+      zh-Hans: 一个大文件会占满 db 的卷 10 秒。db 没有任何探针，web 也不使用 db。
+    predict:
+      ask: {en: "What happens to the db Pod?", zh-Hant: db 的 Pod 會怎樣？, zh-Hans: db 的 Pod 会怎样？}
+      options:
+      - {en: It stays ready, zh-Hant: 仍是就緒, zh-Hans: 仍是就绪}
+      - {en: It becomes unready, zh-Hant: 變成未就緒, zh-Hans: 变成未就绪}
+      - {en: It is evicted, zh-Hant: 被驅逐, zh-Hans: 被驱逐}
+      answer: It stays ready
+      because:
+        en: >-
+          Writes to the volume failed, but Kubernetes does not act on a full PVC. The Pod stayed ready, and no request
+          failed, so this is easy to miss.
+        zh-Hant: 寫入磁碟區失敗了，但 Kubernetes 不會處理滿了的 PVC。Pod 仍是就緒，也沒有請求失敗，所以很容易被忽略。
+        zh-Hans: 写入卷失败了，但 Kubernetes 不会处理满了的 PVC。Pod 仍是就绪，也没有请求失败，所以很容易被忽略。
   - at: 1m50s
     break: quota-full
     target: web
@@ -73,6 +96,7 @@ spec:
         leader and take over. No request fails.
       zh-Hant: 最後，三台 master 中有一台斷電。另外兩台仍是多數，會選出新的 etcd leader 並接手。沒有請求失敗。
       zh-Hans: 最后，三台 master 中有一台断电。另外两台仍是多数，会选出新的 etcd leader 并接手。没有请求失败。
+  duration: 3m20s
   debrief:
     en: |
       - The selector typo caused most of the failed requests, although every Pod was healthy. Check a Service's endpoints too.

@@ -9,11 +9,9 @@ spec:
     zh-Hant: ENTRYPOINT 腳本擋住了 SIGTERM
     zh-Hans: ENTRYPOINT 脚本挡住了 SIGTERM
   summary:
-    en: >-
-      Three shell scripts start the same server: as a plain command, with a trap, and with exec. Only two let it shut
-      down cleanly.
-    zh-Hant: 三個 shell 腳本啟動同一個服務：直接啟動、加上 trap、使用 exec。只有兩個能讓它正常結束。
-    zh-Hans: 三个 shell 脚本启动同一个服务：直接启动、加上 trap、使用 exec。只有两个能让它正常退出。
+    en: "Three shell scripts start the same server: as a plain command, with a trap, and with exec. Each then gets SIGTERM."
+    zh-Hant: 三個 shell 腳本啟動同一個服務：直接啟動、加上 trap、使用 exec。接著它們都會收到 SIGTERM。
+    zh-Hans: 三个 shell 脚本启动同一个服务：直接启动、加上 trap、使用 exec。接着它们都会收到 SIGTERM。
   cluster: {nodes: 1}
   images:
   - name: shop/plain
@@ -47,13 +45,24 @@ spec:
   - at: 10s
     break: sigterm
     target: plain
-    expect: {exitCode: 137}
+    expect: {exitCode: 137, secondsToStop: ">= 10"}
     say:
-      en: >-
-        PID 1 is the shell. Without a trap, it ignores SIGTERM and does not forward it, so the server never learns that
-        it should stop. Watch SIGKILL end both after the 10s grace period.
-      zh-Hant: PID 1 是 shell。沒有 trap，它既不理會 SIGTERM，也不會轉送，服務根本不知道該停了。注意 10 秒的寬限期過後，兩者都會被 SIGKILL 終止。
-      zh-Hans: PID 1 是 shell。没有 trap，它既不理会 SIGTERM，也不会转发，服务根本不知道该停了。注意 10 秒的宽限期过后，两者都会被 SIGKILL 终止。
+      en: PID 1 is the shell, and the server is its child. Now the Pod is deleted, with a grace period of 10s.
+      zh-Hant: PID 1 是 shell，服務是它的子行程。現在刪除這個 Pod，寬限期是 10 秒。
+      zh-Hans: PID 1 是 shell，服务是它的子进程。现在删除这个 Pod，宽限期是 10 秒。
+    predict:
+      ask: {en: "How does the server stop?", zh-Hant: 服務會如何停止？, zh-Hans: 服务会如何停止？}
+      options:
+      - {en: "At once, when the shell exits", zh-Hant: 立刻隨 shell 結束, zh-Hans: 立即随 shell 退出}
+      - {en: "Cleanly, after 10s", zh-Hant: 10 秒後正常結束, zh-Hans: 10 秒后正常退出}
+      - {en: "By SIGKILL, after 10s", zh-Hant: 10 秒後被 SIGKILL 終止, zh-Hans: 10 秒后被 SIGKILL 终止}
+      answer: By SIGKILL, after 10s
+      because:
+        en: >-
+          Without a trap, a shell that is PID 1 ignores SIGTERM and does not forward it. The server never learned that
+          it should stop, and SIGKILL ended both.
+        zh-Hant: 沒有 trap，身為 PID 1 的 shell 既不理會 SIGTERM，也不會轉送。服務根本不知道該停了，最後兩者都被 SIGKILL 終止。
+        zh-Hans: 没有 trap，身为 PID 1 的 shell 既不理会 SIGTERM，也不会转发。服务根本不知道该停了，最后两者都被 SIGKILL 终止。
   - at: 25s
     break: sigterm
     target: with-trap
@@ -74,7 +83,34 @@ spec:
         receives SIGTERM directly, so it also exits with code 0.
       zh-Hant: 第三個腳本更簡單：`exec /web` 用服務取代 shell。服務因此成為 PID 1，直接收到 SIGTERM，所以結束碼同樣是 0。
       zh-Hans: 第三个脚本更简单：`exec /web` 用服务取代 shell。服务因此成为 PID 1，直接收到 SIGTERM，所以退出码同样是 0。
-  duration: 38s
+  - at: 38s
+    say:
+      en: Make plain's server stop on SIGTERM too. Do not shorten its grace period.
+      zh-Hant: 請讓 plain 的服務也能在收到 SIGTERM 時停止。不要縮短它的寬限期。
+      zh-Hans: 请让 plain 的服务也能在收到 SIGTERM 时停止。不要缩短它的宽限期。
+    goal:
+      title: {en: plain shuts down cleanly, zh-Hant: plain 能正常結束, zh-Hans: plain 能正常退出}
+      parts:
+      - check: {deployment/plain: {ready: ">= 1", pending: 0, spec.template.spec.terminationGracePeriodSeconds: ">= 10"}}
+      - script: kubectl delete pods -l app=plain --timeout=8s
+        unmet: {en: A plain Pod still ignores SIGTERM., zh-Hant: plain 的 Pod 仍會忽略 SIGTERM。, zh-Hans: plain 的 Pod 仍会忽略 SIGTERM。}
+    hints:
+    - en: Compare the images in `kubectl get deployments -o wide`.
+      zh-Hant: 比較 `kubectl get deployments -o wide` 裡的映像檔。
+      zh-Hans: 比较 `kubectl get deployments -o wide` 里的镜像。
+    - en: Switch images with `kubectl set image`, or set the container's `command` to `/web`.
+      zh-Hant: 用 `kubectl set image` 換一個映像檔，或把容器的 `command` 設為 `/web`。
+      zh-Hans: 用 `kubectl set image` 换一个镜像，或把容器的 `command` 设为 `/web`。
+    solution: [kubectl set image deployment/plain web=shop/exec]
+  - at: 48s
+    break: sigterm
+    target: plain
+    expect: {exitCode: 0, secondsToStop: 1}
+    say:
+      en: plain's Pod is deleted again. This time, SIGTERM reaches the server.
+      zh-Hant: 再刪除一次 plain 的 Pod。這次服務會收到 SIGTERM。
+      zh-Hans: 再删除一次 plain 的 Pod。这次服务会收到 SIGTERM。
+  duration: 54s
   debrief:
     en: |
       - Only PID 1 gets SIGTERM. A shell script does not forward it, so its server is killed when the grace period ends.

@@ -25,45 +25,77 @@ spec:
   - at: 10s
     fault: {kind: KillContainer, pod: db-0}
     say:
-      en: >-
-        All three files exist. Now the container is killed, and the kubelet starts a new one from the image, in the same
-        Pod. Redis loses the data that it held only in memory. But which files will remain?
-      zh-Hant: 三個檔案都在。現在容器被強制終止，kubelet 會在同一個 Pod 裡用映像檔啟動新的容器。Redis 只存在記憶體裡的資料會遺失。那麼哪些檔案會留下來？
-      zh-Hans: 三个文件都在。现在容器被强制终止，kubelet 会在同一个 Pod 里用镜像启动新的容器。Redis 只存在内存里的数据会丢失。那么哪些文件会留下来？
-  - {at: 20s, run: *look}
-  - at: 30s
+      en: All three files exist. Now the container is killed, and the kubelet restarts it in the same Pod.
+      zh-Hant: 三個檔案都在。現在容器被強制終止，kubelet 會在同一個 Pod 裡重新啟動它。
+      zh-Hans: 三个文件都在。现在容器被强制终止，kubelet 会在同一个 Pod 里重启它。
+    predict:
+      ask: {en: "Which files remain?", zh-Hant: 哪些檔案會留下來？, zh-Hans: 哪些文件会留下来？}
+      options:
+      - {en: All three, zh-Hant: 三個都在, zh-Hans: 三个都在}
+      - {en: The emptyDir's and the PVC's, zh-Hant: emptyDir 和 PVC 裡的, zh-Hans: emptyDir 和 PVC 里的}
+      - {en: Only the PVC's, zh-Hant: 只有 PVC 裡的, zh-Hans: 只有 PVC 里的}
+      answer: The emptyDir's and the PVC's
+      because:
+        en: >-
+          A restart creates a new container from the image, so the file in `/tmp` is gone, as is the data that Redis
+          held only in memory. An emptyDir belongs to the Pod, so it survives.
+        zh-Hant: 重新啟動是用映像檔建立新的容器，所以 `/tmp` 裡的檔案沒了，Redis 只存在記憶體裡的資料也是。emptyDir 屬於 Pod，所以會留下來。
+        zh-Hans: 重启是用镜像创建新的容器，所以 `/tmp` 里的文件没了，Redis 只存在内存里的数据也是。emptyDir 属于 Pod，所以会留下来。
+  - {at: 15s, run: *look}
+  - {at: 17s, check: "script('kubectl exec db-0 -- sh -c \"test ! -e /tmp/in-container && test -e /scratch/in-emptydir\"')"}
+  - at: 20s
     break: sigterm
     target: db
     say:
-      en: >-
-        The file in `/tmp` disappeared with the old container, but both volumes kept theirs. Now the whole Pod is
-        deleted, and the StatefulSet creates a new db-0.
-      zh-Hant: "`/tmp` 裡的檔案隨舊容器消失了，兩個磁碟區裡的都還在。現在刪除整個 Pod，StatefulSet 會建立新的 db-0。"
-      zh-Hans: "`/tmp` 里的文件随旧容器消失了，两个卷里的都还在。现在删除整个 Pod，StatefulSet 会创建新的 db-0。"
-  - {at: 50s, run: *look}
-  - {at: 55s, check: {pod/db-0: Running, pvc/data-db-0: Bound}}
-  - at: 1m
+      en: Now the whole Pod is deleted, and the StatefulSet creates a new db-0.
+      zh-Hant: 現在刪除整個 Pod，StatefulSet 會建立新的 db-0。
+      zh-Hans: 现在删除整个 Pod，StatefulSet 会创建新的 db-0。
+  - {at: 30s, run: *look}
+  - at: 35s
     break: volume-full
     target: db
     for: 10s
-    expect: {checkFailed: true}
+    expect: {error: No space left on device}
     say:
       en: >-
         The emptyDir was deleted with its Pod, so only the PVC's file remains. A PVC can fill up, though. A large file
         now occupies all of its 1Gi for 10s, and the next write fails.
       zh-Hant: emptyDir 隨 Pod 一起被刪除，只剩 PVC 裡的檔案。不過 PVC 也會滿。接下來 10 秒，一個大檔案會佔滿它的 1Gi，之後的寫入就會失敗。
       zh-Hans: emptyDir 随 Pod 一起被删除，只剩 PVC 里的文件。不过 PVC 也会满。接下来 10 秒，一个大文件会占满它的 1Gi，之后的写入就会失败。
-  - at: 1m20s
+  - at: 50s
     break: claim-deleted
     target: db
-    expect: {checkFailed: true}
+    expect: {checkFailed: true, dataLost: true}
     say:
       en: >-
-        Finally, the PVC is deleted. It stays Terminating until its Pod is deleted too, 10s later. The reclaim policy
+        Next, the PVC is deleted. It stays Terminating until its Pod is deleted too, 10s later. The reclaim policy
         `Delete` then destroys the volume, and db-0 starts with an empty one.
-      zh-Hant: 最後刪除 PVC。它會停在 Terminating，直到 10 秒後 Pod 也被刪除。接著回收原則 `Delete` 會銷毀磁碟區，db-0 只能用一個空的磁碟區啟動。
-      zh-Hans: 最后删除 PVC。它会停在 Terminating，直到 10 秒后 Pod 也被删除。接着回收策略 `Delete` 会销毁卷，db-0 只能用一个空的卷启动。
-  - {at: 2m, run: *look}
+      zh-Hant: 接著刪除 PVC。它會停在 Terminating，直到 10 秒後 Pod 也被刪除。然後回收原則 `Delete` 會銷毀磁碟區，db-0 只能用一個空的磁碟區啟動。
+      zh-Hans: 接着删除 PVC。它会停在 Terminating，直到 10 秒后 Pod 也被删除。然后回收策略 `Delete` 会销毁卷，db-0 只能用一个空的卷启动。
+  - {at: 1m15s, run: *look}
+  - at: 1m18s
+    say:
+      en: The last file is gone. Make sure that db-0's new PersistentVolume is kept if its PVC is deleted again.
+      zh-Hant: 最後一個檔案也沒了。請確保 PVC 再被刪除時，db-0 新的 PersistentVolume 會保留下來。
+      zh-Hans: 最后一个文件也没了。请确保 PVC 再被删除时，db-0 新的 PersistentVolume 会保留下来。
+    goal:
+      title: {en: The volume outlives its PVC, zh-Hant: 磁碟區不隨 PVC 消失, zh-Hans: 卷不随 PVC 消失}
+      expr: field('pv/' + field('pvc/data-db-0', 'spec.volumeName'), 'spec.persistentVolumeReclaimPolicy') == 'Retain'
+    hints:
+    - {en: Look at the columns of `kubectl get pv`., zh-Hant: 看看 `kubectl get pv` 的各個欄位。, zh-Hans: 看看 `kubectl get pv` 的各列。}
+    - en: Use `kubectl edit` to set the volume's `persistentVolumeReclaimPolicy` to `Retain`.
+      zh-Hant: 用 `kubectl edit` 把磁碟區的 `persistentVolumeReclaimPolicy` 設為 `Retain`。
+      zh-Hans: 用 `kubectl edit` 把卷的 `persistentVolumeReclaimPolicy` 设为 `Retain`。
+    solution:
+    - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+  - at: 1m20s
+    run: [kubectl delete pvc/data-db-0 pod/db-0 && sleep 5 && kubectl get pv]
+    say:
+      en: The PVC and its Pod are deleted again. db-0 gets an empty volume, but the old one remains, as `Released`.
+      zh-Hant: 再刪除一次 PVC 和它的 Pod。db-0 會得到空的磁碟區，但舊的仍然留著，狀態是 `Released`。
+      zh-Hans: 再删除一次 PVC 和它的 Pod。db-0 会得到空的卷，但旧的仍然留着，状态是 `Released`。
+  - {at: 1m30s, check: "persistentvolumes().exists(pv, pv.status.phase == 'Released')"}
+  duration: 1m35s
   debrief:
     en: |
       - A container's own files are lost when it restarts. An emptyDir lasts until its Pod is deleted.

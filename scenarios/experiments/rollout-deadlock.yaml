@@ -6,37 +6,58 @@ metadata:
 spec:
   title: {en: Anti-affinity blocks a rollout, zh-Hant: 反親和性卡住滾動更新, zh-Hans: 反亲和性卡住滚动更新}
   summary:
-    en: >-
-      Each web Pod requires a node of its own, and every node is taken. A rollout gets stuck until an old Pod may stop
-      first.
-    zh-Hant: 每個 web Pod 都要獨佔一個節點，而節點都被佔用了。滾動更新因此卡住，直到允許先停掉一個舊的 Pod。
-    zh-Hans: 每个 web Pod 都要独占一个节点，而节点都被占用了。滚动更新因此卡住，直到允许先停掉一个旧的 Pod。
+    en: Each web Pod requires a node of its own, and every node is taken. Then a rollout starts.
+    zh-Hant: 每個 web Pod 都要獨佔一個節點，而節點都被佔用了。這時滾動更新開始了。
+    zh-Hans: 每个 web Pod 都要独占一个节点，而节点都被占用了。这时滚动更新开始了。
   cluster: {nodes: 2}
   timeline:
   - at: 5s
     run: ["kubectl set image deployment/web web=podlab/web:2"]
     expect: {requestsLost: 0}
     say:
-      en: >-
-        An anti-affinity rule forbids two web Pods on one node, and both nodes already run one. A rollout to version 2
-        starts by creating a third Pod. Where can it go?
-      zh-Hant: 反親和性規則禁止兩個 web Pod 在同一個節點上，而兩個節點都已經各有一個。更新到第 2 版時，會先建立第三個 Pod。它能去哪裡？
-      zh-Hans: 反亲和性规则禁止两个 web Pod 在同一个节点上，而两个节点都已经各有一个。更新到第 2 版时，会先创建第三个 Pod。它能去哪里？
-  - {at: 18s, check: {deployment/web: {ready: 2, pending: 1}}}
-  - at: 20s
-    run:
-    - >-
-      kubectl patch deployment/web
-      -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
-    expect: {requestsLost: 0, recovered: true}
+      en: Anti-affinity forbids two web Pods on one node, and both nodes run one. A rollout to version 2 starts.
+      zh-Hant: 反親和性禁止兩個 web Pod 在同一個節點上，而兩個節點都各有一個。現在開始更新到第 2 版。
+      zh-Hans: 反亲和性禁止两个 web Pod 在同一个节点上，而两个节点都各有一个。现在开始更新到第 2 版。
+    predict:
+      ask: {en: "What happens to the first new Pod?", zh-Hant: 第一個新的 Pod 會怎樣？, zh-Hans: 第一个新的 Pod 会怎样？}
+      options:
+      - {en: It stays Pending, zh-Hant: 停在 Pending, zh-Hans: 停在 Pending}
+      - {en: The API server rejects it, zh-Hant: 被 API server 拒絕, zh-Hans: 被 API server 拒绝}
+      - {en: "It starts, and is then evicted", zh-Hant: 啟動後被驅逐, zh-Hans: 启动后被驱逐}
+      answer: It stays Pending
+      because:
+        en: >-
+          The scheduler enforces anti-affinity. This is a deadlock: the new Pod waits for a free node, and the old Pods
+          wait for the new one to be ready.
+        zh-Hant: 反親和性由排程器把關。雙方互相等待：新的 Pod 在等空出來的節點，舊的 Pod 在等新的就緒。
+        zh-Hans: 反亲和性由调度器把关。双方互相等待：新的 Pod 在等空出来的节点，旧的 Pod 在等新的就绪。
+  - {at: 13s, check: {deployment/web: {ready: 2, pending: 1, event: FailedScheduling}}}
+  - at: 15s
     say:
-      en: >-
-        This is a deadlock: the new Pod waits for a free node, and the old Pods wait for the new one to be ready.
-        `maxUnavailable: 1` lets an old Pod stop first. Watch the nodes switch one at a time.
-      zh-Hant: "雙方互相等待：新的 Pod 在等空出來的節點，舊的 Pod 在等新的就緒。`maxUnavailable: 1` 允許先停掉一個舊的 Pod。注意兩個節點會依序換成新版。"
-      zh-Hans: "双方互相等待：新的 Pod 在等空出来的节点，旧的 Pod 在等新的就绪。`maxUnavailable: 1` 允许先停掉一个旧的 Pod。注意两个节点会依次换成新版。"
-  - {at: 40s, check: {deployment/web: {ready: 2, pending: 0, status.updatedReplicas: 2}}}
-  duration: 45s
+      en: Get version 2 running in 2 Pods, and make sure that the next rollout does not get stuck.
+      zh-Hant: 請讓 2 個 Pod 都換成第 2 版，並確保下一次滾動更新不會卡住。
+      zh-Hans: 请让 2 个 Pod 都换成第 2 版，并确保下一次滚动更新不会卡住。
+    goal:
+      title: {en: web's rollouts finish, zh-Hant: web 的滾動更新能完成, zh-Hans: web 的滚动更新能完成}
+      parts:
+      - check:
+          deployment/web:
+            spec.template.spec.containers[0].image: podlab/web:2
+            status.updatedReplicas: ">= 2"
+            status.unavailableReplicas: absent
+        met: {en: 2 Pods run version 2, zh-Hant: 2 個 Pod 執行第 2 版, zh-Hans: 2 个 Pod 运行第 2 版}
+      - script: kubectl rollout restart deployment/web && kubectl rollout status deployment/web
+        met: {en: The next rollout can finish, zh-Hant: 下一次更新也能完成, zh-Hans: 下一次更新也能完成}
+        unmet: {en: The next rollout would get stuck., zh-Hant: 下一次滾動更新仍會卡住。, zh-Hans: 下一次滚动更新仍会卡住。}
+    hints:
+    - {en: A node becomes free only if an old Pod stops first., zh-Hant: 先停掉一個舊的 Pod，節點才會空出來。, zh-Hans: 先停掉一个旧的 Pod，节点才会空出来。}
+    - en: Use `kubectl edit` to set `maxUnavailable` in the Deployment's `strategy` to 1.
+      zh-Hant: 用 `kubectl edit` 把 Deployment 的 `strategy` 裡的 `maxUnavailable` 設為 1。
+      zh-Hans: 用 `kubectl edit` 把 Deployment 的 `strategy` 里的 `maxUnavailable` 设为 1。
+    solution:
+    - kubectl patch deployment/web -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+    expect: {requestsLost: 0, recovered: true}
+  duration: 20s
   debrief:
     en: |
       - With required anti-affinity and a replica on every node, a rollout's extra Pod has nowhere to go.

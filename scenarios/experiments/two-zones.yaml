@@ -6,11 +6,9 @@ metadata:
 spec:
   title: {en: Three masters in two zones, zh-Hant: 三台 master，兩個可用區, zh-Hans: 三台 master，两个可用区}
   summary:
-    en: >-
-      Three masters tolerate one failure, but with two zones, one zone contains two of them. It takes a third zone to
-      survive any outage.
-    zh-Hant: 三台 master 能承受一台故障，但只有兩個可用區時，必有一區放了兩台。要有第三個可用區，才不怕任何一區故障。
-    zh-Hans: 三台 master 能承受一台故障，但只有两个可用区时，必有一区放了两台。要有第三个可用区，才不怕任何一区故障。
+    en: Three masters are spread over two zones, and each zone goes down in turn. Make the cluster survive the loss of any one zone.
+    zh-Hant: 三台 master 分布在兩個可用區，兩區輪流故障。讓叢集不怕任何一區故障。
+    zh-Hans: 三台 master 分布在两个可用区，两区轮流故障。让集群不怕任何一区故障。
   cluster: {controlPlanes: 3, nodes: 1}
   timeline:
   - at: -5s
@@ -25,37 +23,49 @@ spec:
     say:
       en: >-
         A zone is a group of machines that can fail together. master-1 and master-2 are in zone a, and master-3 is in
-        zone b. Zone b goes down for 20s. Two of three masters remain, which is a majority.
-      zh-Hant: 可用區是一組可能同時故障的機器。master-1 和 master-2 在 a 區，master-3 在 b 區。b 區將故障 20 秒。三台 master 還剩兩台，仍是多數。
-      zh-Hans: 可用区是一组可能同时故障的机器。master-1 和 master-2 在 a 区，master-3 在 b 区。b 区将故障 20 秒。三台 master 还剩两台，仍是多数。
+        zone b. Zone b goes down for 20s.
+      zh-Hant: 可用區是一組可能同時故障的機器。master-1 和 master-2 在 a 區，master-3 在 b 區。b 區將故障 20 秒。
+      zh-Hans: 可用区是一组可能同时故障的机器。master-1 和 master-2 在 a 区，master-3 在 b 区。b 区将故障 20 秒。
   - at: 35s
     break: zone-down
     target: master-1
     for: 20s
-    expect: {requestsLost: 0}
+    expect: {requestsLost: 0, secondsWithoutChanges: ">= 15"}
     say:
-      en: >-
-        etcd, the cluster's database, kept its majority. Now zone a goes down for 20s, and takes two masters with it.
-        Watch etcd lose its quorum.
-      zh-Hant: 叢集的資料庫 etcd 保住了多數。現在換 a 區故障 20 秒，一次少了兩台 master。注意 etcd 會失去法定人數。
-      zh-Hans: 集群的数据库 etcd 保住了多数。现在换 a 区故障 20 秒，一次少了两台 master。注意 etcd 会失去法定人数。
-  - at: 42s
-    run: [kubectl scale deployment/web --replicas=3 --request-timeout=5s]
-    expect: {checkFailed: true}
-    say:
-      en: >-
-        One of three masters is not a majority, so nothing can be changed until zone a returns. web keeps serving, but
-        watch an attempt to scale it fail.
-      zh-Hant: 三台 master 中的一台不是多數，所以在 a 區恢復之前，什麼都無法變更。web 仍繼續服務，但注意擴充它的指令會失敗。
-      zh-Hans: 三台 master 中的一台不是多数，所以在 a 区恢复之前，什么都无法变更。web 仍继续服务，但注意扩容它的命令会失败。
+      en: The cluster survived the loss of zone b. Now zone a goes down for 20s, and someone scales web meanwhile.
+      zh-Hant: 叢集撐過了 b 區的故障。現在換 a 區故障 20 秒，這期間有人要擴充 web。
+      zh-Hans: 集群撑过了 b 区的故障。现在换 a 区故障 20 秒，这期间有人要扩容 web。
+    predict:
+      ask: {en: "Does the scaling succeed?", zh-Hant: 擴充會成功嗎？, zh-Hans: 扩容会成功吗？}
+      options:
+      - {en: "No, the command fails", zh-Hant: 不會，指令會失敗, zh-Hans: 不会，命令会失败}
+      - {en: "Yes, master-3 takes over", zh-Hant: 會，master-3 會接手, zh-Hans: 会，master-3 会接手}
+      answer: No, the command fails
+      because:
+        en: >-
+          etcd, the cluster's database, needs two of its three members. Zone a contains two, so nothing could be changed
+          until it returned. web kept serving.
+        zh-Hant: 叢集的資料庫 etcd 需要三個成員中的兩個。a 區就佔了兩個，所以在它恢復之前，什麼都無法變更。web 仍繼續服務。
+        zh-Hans: 集群的数据库 etcd 需要三个成员中的两个。a 区就占了两个，所以在它恢复之前，什么都无法变更。web 仍继续服务。
+  - {at: 42s, run: [kubectl scale deployment/web --replicas=3 --request-timeout=5s], expect: {checkFailed: true}}
   - at: 1m20s
-    run: [kubectl label node master-2 topology.kubernetes.io/zone=c --overwrite]
     say:
       en: >-
-        With two zones, one always contains the majority. The fix is one master in each of three zones. Here a label
-        moves master-2 to zone c. In a real cluster, you would replace it with a machine there.
-      zh-Hant: 只有兩個可用區時，總有一區佔了多數。解法是三個可用區各放一台 master。這裡改個標籤就把 master-2 移到 c 區；在真正的叢集裡，得用那一區的機器來取代它。
-      zh-Hans: 只有两个可用区时，总有一区占了多数。解法是三个可用区各放一台 master。这里改个标签就把 master-2 移到 c 区；在真正的集群里，得用那一区的机器来取代它。
+        Place the masters so that any one zone can fail. Here, changing the label `topology.kubernetes.io/zone` moves a
+        master. In a real cluster, you would replace the machine.
+      zh-Hant: 請重新安排 master，讓任何一區故障都不怕。在這裡，改 `topology.kubernetes.io/zone` 標籤就能搬動 master；在真正的叢集裡，得換一台機器。
+      zh-Hans: 请重新安排 master，让任何一区故障都不怕。在这里，改 `topology.kubernetes.io/zone` 标签就能迁移 master；在真正的集群里，得换一台机器。
+    goal:
+      title: {en: Any one zone can fail, zh-Hant: 任何一區故障都不怕, zh-Hans: 任何一区故障都不怕}
+      expr: >-
+        cel.bind(zones, nodes().filter(n, n.name.startsWith('master')).map(n, n.labels['topology.kubernetes.io/zone']),
+        zones.size() == 3 && zones.all(zone, zones.filter(other, other == zone).size() == 1))
+    hints:
+    - {en: "With two zones, one always contains the majority.", zh-Hant: 只有兩個可用區時，總有一區佔了多數。, zh-Hans: 只有两个可用区时，总有一区占了多数。}
+    - en: Move master-2 to a new zone, such as c, with `kubectl label` and `--overwrite`.
+      zh-Hant: 用 `kubectl label` 加上 `--overwrite`，把 master-2 移到新的可用區，例如 c。
+      zh-Hans: 用 `kubectl label` 加上 `--overwrite`，把 master-2 移到新的可用区，例如 c。
+    solution: [kubectl label node master-2 topology.kubernetes.io/zone=c --overwrite]
   - at: 1m25s
     break: zone-down
     target: master-1
@@ -63,10 +73,10 @@ spec:
     expect: {secondsWithoutChanges: 5}
     say:
       en: >-
-        Zone a goes down again, but now it contains only master-1. The other two keep the majority, so writes pause only
-        briefly, if at all.
-      zh-Hant: a 區再次故障，但現在裡面只有 master-1。另外兩台保住了多數，所以寫入最多只會停一下。
-      zh-Hans: a 区再次故障，但现在里面只有 master-1。另外两台保住了多数，所以写入最多只会停一下。
+        master-1's zone goes down again, but now it contains only one master. The other two keep the majority, so writes
+        pause only briefly, if at all.
+      zh-Hant: master-1 所在的可用區再次故障，但現在裡面只有一台 master。另外兩台保住了多數，所以寫入最多只會停一下。
+      zh-Hans: master-1 所在的可用区再次故障，但现在里面只有一台 master。另外两台保住了多数，所以写入最多只会停一下。
   duration: 1m50s
   debrief:
     en: |

@@ -37,6 +37,11 @@ export type Board = {
 export type BoardBlock =
   | { kind: "heading"; text: string }
   | { kind: "facts"; fields: Field[] }
+  | { kind: "paragraph"; sentences: Sentence[] }
+  | { kind: "listing"; lines: string[] }
+  | { kind: "comparison"; table: ResultTable }
+  | { kind: "chart"; chart: TimeChart; keys: LanePiece[] }
+  | { kind: "offers"; labels: string[] }
   | { kind: "buttons"; buttons: Button[] }
   | { kind: "table"; cursor: number | null; first: number; heads: string[]; rows: Field[][] }
   | { kind: "tiles"; columns: number; cursor: number; tiles: Tile[] }
@@ -180,6 +185,7 @@ export type Command =
   | { do: "goOn" }
   | { do: "nextLesson" }
   | { do: "answer"; place: number }
+  | { do: "pick"; place: number }
   | { do: "follow"; index: number }
   | { do: "run"; line: string; node?: string | null }
   | { do: "paste"; text: string }
@@ -456,6 +462,7 @@ export type Key =
   | "cycle"
   | "back"
   | "hint"
+  | "solution"
   | "why"
   | "fault"
   | "undo"
@@ -521,18 +528,6 @@ export type LanePiece = {
   cells: number;
   label: string;
   look: LaneLook;
-};
-
-export type Lanes = {
-  chart: TimeChart | null;
-  comparison: ResultTable | null;
-  cursor: number | null;
-  ending: Sentence[];
-  headline: Sentence[];
-  keys: LanePiece[];
-  listing: string[];
-  table: ResultTable | null;
-  variants: ResultTable | null;
 };
 
 export type LessonFile = {
@@ -647,7 +642,7 @@ export type Node =
   | { kind: "cause"; children: Node[] }
   | { kind: "moment"; clock: string; text: string }
   | { kind: "search"; words: string }
-  | { kind: "lab"; blocks: LabBlock[]; buttons: Button[]; details: LabBlock[]; search: string | null }
+  | { kind: "lab"; blocks: LabBlock[]; buttons: Button[]; details: LabBlock[]; search: string | null; step: Node[] }
   | string;
 
 export type NumberedButton = {
@@ -837,7 +832,7 @@ export type RowLook =
   | "unfolded"
   | "failure"
   | "repair"
-  | "account"
+  | "elsewhere"
   | "command"
   | "coming"
   | "begun"
@@ -928,7 +923,6 @@ export type Tab =
   | "prevent"
   | "source"
   | "events"
-  | "more"
   | "story"
   | "cluster"
   | "timeline";
@@ -1032,7 +1026,7 @@ export type View =
   | { kind: "picture"; chosen: Chosen | null; figure: Figure; outcome: Outcome | null }
   | { kind: "branches"; branches: Branch[]; buttons: Button[]; differences: Difference[]; summary: string }
   | { kind: "requests" } & Requests
-  | { kind: "lanes"; clients: Button[]; lanes: Lanes }
+  | { kind: "fixes"; pane: Node; title: string }
   | { kind: "messages" } & Messages
   | { kind: "board" } & Board
   | { kind: "text"; follows: boolean; lines: Run[][] }

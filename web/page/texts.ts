@@ -39,7 +39,7 @@ const TEXTS = {
     "一步一步学 Kubernetes，并为认证考试做练习。",
   ],
   sandboxes: ["Sandboxes", "沙盒", "沙盒"],
-  experiments: ["Experiments", "實驗", "实验"],
+  experiments: ["Scenarios", "情境", "场景"],
   searchFailures: ["Search, such as Pending or 137", "搜尋，例如 Pending 或 137", "搜索，例如 Pending 或 137"],
   lookAtMoment: ["Show the cluster at this moment", "顯示這一刻的畫面", "显示这一刻的画面"],
   sandbox: ["Sandbox", "沙盒", "沙盒"],

@@ -3,9 +3,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use podlab_app::model::computer::DownloadError;
+use podlab_app::model::computer::Downloader;
 use podlab_model::limits::BUNDLE_BYTES;
 use podlab_scenario::words::download::canonical;
-use podlab_tui::app::computer::{DownloadError, Downloader};
 
 /// A handle that both the app and the runtime hold.
 #[derive(Clone, Default)]

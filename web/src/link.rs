@@ -1,10 +1,20 @@
-//! An attempt as it goes into an address: without the text of a scenario that every podlab has.
+//! An attempt as it goes into an address: without the text of a scenario and the list of words
+//! that every podlab has.
 
 use serde_json::Value;
 
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::update::shell::own_words;
 use podlab_scenario::Scenario;
+use podlab_session::app_words;
 use podlab_session::attempt::{Attempt, scenario_hash};
+
+/// What a link has in place of the note that lists the words of this release.
+const USUAL_WORDS: &str = r#"{"note":"app: usual words"}"#;
+
+fn listed_words() -> String {
+    serde_json::to_string(&app_words::note(own_words())).expect("an input is JSON")
+}
 
 /// If the attempt in `text` is of a built-in lesson, its header only names that.
 pub(crate) fn shortened(text: String, scenario: &Scenario, lessons: &LessonList) -> String {
@@ -16,7 +26,7 @@ pub(crate) fn shortened(text: String, scenario: &Scenario, lessons: &LessonList)
     let mut header: Value = serde_json::from_str(header).expect("the header is JSON");
     header["scenario"] = Value::Null;
     header["lesson"] = scenario.name().into();
-    format!("{header}\n{lines}")
+    format!("{header}\n{}", lines.replace(&listed_words(), USUAL_WORDS))
 }
 
 /// Takes a shortened attempt or a whole one. If the lesson has changed since in a way that matters,
@@ -32,5 +42,5 @@ pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Atte
     let scenario = lessons.find(name)?;
     header["scenario"] = (*scenario.text).into();
     header["sha256"] = scenario_hash(&scenario.text).into();
-    Attempt::parse(file, &format!("{header}\n{lines}"))
+    Attempt::parse(file, &format!("{header}\n{}", lines.replace(USUAL_WORDS, &listed_words())))
 }

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
-
+use podlab_app::button::WebCommand;
 use podlab_app::target::Gesture;
-use podlab_app::web::command::Command;
 use podlab_classroom::connection::{Call, Reply};
-use podlab_tui::app::web::Changes;
+use podlab_page::Changes;
 use podlab_tui::event::MouseAction;
+use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -75,7 +74,7 @@ pub(crate) enum Request {
     PageView,
     /// What a button of the page carries.
     Command {
-        command: Command,
+        command: WebCommand,
     },
     /// Whether the system asks for less motion.
     ReduceMotion {

@@ -6,26 +6,31 @@ use std::mem::take;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
+use podlab_app::model::leaving::Asking;
 use podlab_app::outgoing::{self, Consent};
 use podlab_app::state::attempts::Opening;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
-use podlab_app::symbols::Glyphs;
+use podlab_app::update::computer;
+use podlab_app::update::demonstration;
+use podlab_app::update::language;
+use podlab_app::update::leaving;
+use podlab_app::update::review;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
+use podlab_page::Occasion;
+use podlab_page::THEME;
 use podlab_scenario::course::{self, Course, CourseFolder};
 use podlab_scenario::run::Run;
 use podlab_scenario::{Folder, Language, LanguageTag, Size, load, load_stored, own_files};
 use podlab_session::Progress;
 use podlab_session::attempt::{Attempt, complete_lines};
 use podlab_session::history::history;
-use podlab_tui::app::leaving::{self, Asking};
-use podlab_tui::app::web::{self, Occasion};
-use podlab_tui::app::{App, Start, computer, demonstration, history, language};
+use podlab_tui::app::TerminalApp;
 use podlab_tui::event::Event;
-use podlab_tui::theme::{Colours, Theme};
 
 use crate::downloads::Downloads;
 use crate::page::Page;
@@ -35,13 +40,14 @@ use crate::{folder, keys, link};
 
 /// The defaults of `podlab play`.
 const START: Start = Start { seed: 1, speed: 1_000 };
+
 /// The latest instant that a link may name. Everything before it has to be simulated.
 const LINK_TIME_MAX: SimDuration = SimDuration::from_secs(3_600);
 /// The default of `podlab run --until`.
 const SOLUTION_TIME_MAX: SimDuration = SimDuration::from_secs(600);
 
 pub(crate) struct Runtime {
-    app: App,
+    app: TerminalApp,
     /// `None` until the page has chosen one.
     view: Option<View>,
     page: Page,
@@ -55,9 +61,12 @@ pub(crate) struct Runtime {
 impl Runtime {
     pub(crate) fn new() -> Self {
         let lessons = LessonList::built_in(None).expect("without a store nothing can fail");
-        // The page maps indexed colours to a dark or a light palette.
-        let theme = Theme { colours: Colours::Indexed, glyphs: Glyphs::Unicode };
-        let mut app = App::new(lessons, theme, Locale::new(Language::English), START);
+
+        let mut app = TerminalApp::new(lessons, THEME, Locale::new(Language::English), START);
+        app.change_preferences(|preferences| {
+            preferences.abilities.can_quit = false;
+            preferences.abilities.can_serve = false;
+        });
         let downloads = Downloads::default();
         computer::download_with(&mut app, Box::new(downloads.clone()));
         computer::save_by_download(&mut app);
@@ -85,7 +94,7 @@ impl Runtime {
 
         // A hidden tab sends no ticks.
         self.app.sync_class(0);
-        self.app.redirect_shell_request();
+
         self.app.go_home_if_over();
 
         if let Some(view) = &mut self.view {
@@ -132,10 +141,9 @@ impl Runtime {
                     page.close(&mut self.app);
                 }
                 self.app.on(Event::Resize(columns, rows));
-                podlab_tui::app::keyboard::give_to_shell(&mut self.app);
             }
             Request::PageView => {
-                self.view = Some(View::Page(web::Page::open(&mut self.app).into()))
+                self.view = Some(View::Page(podlab_page::Page::open(&mut self.app).into()))
             }
             Request::Command { command } => {
                 if let Some(View::Page(page)) = &mut self.view {
@@ -148,6 +156,7 @@ impl Runtime {
             Request::ChooseSize { is_small } => {
                 self.app.set_size(if is_small { Size::Small } else { Size::Full })
             }
+            Request::Focus { has_focus } if self.shows_page() => self.app.note_focus(has_focus),
             Request::Focus { has_focus } => self.app.on(Event::Focus(has_focus)),
             Request::Home => self.app.go_home(),
             Request::KeepAttempts { attempts, last } => {
@@ -182,26 +191,37 @@ impl Runtime {
             Request::AddFiles { files } => self.add_files(&folder::decode("", files), "")?,
             Request::Downloaded { url, status, body } => {
                 self.downloads.end(&url, status, folder::bytes_of(&body));
-                self.app.settle();
+                self.app.app.follow_session();
             }
             Request::Resume { attempt, rewind_seconds } => self.resume(&attempt, rewind_seconds)?,
             Request::MergeProgress { file, text } => self.merge_progress(&file, &text)?,
             Request::History { name, solution } => {
                 response.history = self.solution_history(&name, solution)?
             }
+            Request::Tick { micros } if self.shows_page() => self.app.app.tick(micros),
             Request::Tick { micros } => self.app.tick(micros),
             Request::Keys { data } => {
                 for key in keys::parse(&data) {
-                    self.app.on(Event::Key(key));
+                    match &mut self.view {
+                        Some(View::Page(page)) => page.press(&mut self.app, &key),
+                        _ => self.app.on(Event::Key(key)),
+                    }
                 }
             }
-            Request::Paste { text } => self.app.on(Event::Paste(text)),
+            Request::Paste { text } => match &mut self.view {
+                Some(View::Page(page)) => page.paste(&mut self.app, text),
+                _ => self.app.on(Event::Paste(text)),
+            },
             Request::Click { column, row } => self.app.on(Event::Click { column, row }),
             Request::Mouse { action, column, row } => {
                 self.app.on(Event::Mouse { action, column, row })
             }
         }
         Ok(())
+    }
+
+    fn shows_page(&self) -> bool {
+        matches!(self.view, Some(View::Page(_)))
     }
 
     fn export_attempt(&self, is_for_link: bool, consent: Consent, response: &mut Response) {
@@ -233,7 +253,7 @@ impl Runtime {
             LanguageTag::of_locale(browser_language).unwrap_or_default(),
         );
         self.app.set_progress(progress);
-        stored.map_or(Ok(()), |text| history::merge(&mut self.app, text))
+        stored.map_or(Ok(()), |text| review::merge(&mut self.app, text))
     }
 
     fn set_clock(&mut self, seconds: u64) {
@@ -241,14 +261,14 @@ impl Runtime {
             return;
         }
         let seconds = Rc::clone(&self.seconds);
-        history::keep(&mut self.app, Box::new(move || seconds.get()), None);
+        review::keep(&mut self.app, Box::new(move || seconds.get()), None);
     }
 
     fn add_lessons(&mut self, lessons: &[LessonFile], course: Option<&str>) -> Result<(), String> {
         let loaded = lessons.iter().map(|it| load_stored(&it.file, &it.text).map(Arc::new));
         let loaded = loaded.map(|lesson| lesson.map_err(|error| error.to_string()));
         match course.map(Course::from_text).transpose().map_err(|error| error.to_string())? {
-            Some(course) => podlab_tui::app::course::open(
+            Some(course) => podlab_app::update::course::open(
                 &mut self.app,
                 course,
                 loaded.collect::<Result<_, _>>()?,
@@ -263,7 +283,7 @@ impl Runtime {
         if course::is_in(&folder) {
             let loaded = CourseFolder::load(&folder).map_err(|error| error.to_string())?;
             self.app.go_home();
-            podlab_tui::app::course::open(&mut self.app, loaded.course, loaded.lessons);
+            podlab_app::update::course::open(&mut self.app, loaded.course, loaded.lessons);
             return Ok(());
         }
 
@@ -299,7 +319,7 @@ impl Runtime {
     }
 
     fn merge_progress(&mut self, file: &str, text: &str) -> Result<(), String> {
-        history::merge(&mut self.app, text).map_err(|error| format!("{file}: {error}"))
+        review::merge(&mut self.app, text).map_err(|error| format!("{file}: {error}"))
     }
 
     fn join(&mut self, seat: &str, client: u32) -> Result<(), String> {
@@ -329,13 +349,13 @@ impl Runtime {
     /// The progress as JSON, if the page has not been given it yet.
     fn changed_progress(&mut self) -> Option<String> {
         let progress = &self.app.lesson_list().progress;
-        let history_size = history::size(&self.app);
+        let history_size = review::size(&self.app);
         if *progress == self.stored_progress && history_size == self.stored_history_size {
             return None;
         }
         self.stored_progress = progress.clone();
         self.stored_history_size = history_size;
-        Some(history::to_json(&self.app))
+        Some(review::to_json(&self.app))
     }
 
     fn solution_history(&self, name: &str, solution: usize) -> Result<Vec<String>, String> {

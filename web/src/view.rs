@@ -1,7 +1,7 @@
 //! The two views: the page, and the terminal. Each remembers what it has sent, and sends only what has changed.
 
-use podlab_tui::app::App;
-use podlab_tui::app::web::{Occasion, Page};
+use podlab_page::{Occasion, Page};
+use podlab_tui::TerminalApp;
 
 use crate::ansi::AnsiScreen;
 use crate::protocol::{HitArea, Response};
@@ -24,7 +24,12 @@ impl View {
         })
     }
 
-    pub(crate) fn update(&mut self, app: &mut App, occasion: Occasion, response: &mut Response) {
+    pub(crate) fn update(
+        &mut self,
+        app: &mut TerminalApp,
+        occasion: Occasion,
+        response: &mut Response,
+    ) {
         match self {
             Self::Terminal(view) if app.take_dirty() => view.draw(app, response),
             Self::Terminal(_) => {}
@@ -34,7 +39,7 @@ impl View {
 }
 
 impl TerminalView {
-    fn draw(&mut self, app: &mut App, response: &mut Response) {
+    fn draw(&mut self, app: &mut TerminalApp, response: &mut Response) {
         response.ansi = self.screen.draw(|buffer| app.draw(buffer.area, buffer));
 
         let areas = app.hit_areas().gestures().map(|(area, gesture)| HitArea {

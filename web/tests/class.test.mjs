@@ -13,6 +13,7 @@ const SEATS = Number(process.env.PODLAB_SEATS ?? 2);
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
 /** SECRET marks what a seat must not get before the release. */
 const EXAM = fileURLToPath(new URL("../../tests/it/classroom/tasks.yaml", import.meta.url));
+const EXERCISE = fileURLToPath(new URL("../../tests/it/lab/cases/exercise.yaml", import.meta.url));
 
 test("join, stuck, raised hand, looked into, broken for all, handed in, graded", async (t) => {
   const printed = await startServer(t, "pending-cpu");
@@ -127,7 +128,7 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   const csv = await (await results.request.get(`${printed("Results")}results.csv`)).text();
   assert.equal(csv.match(/,pending-cpu,true,/g).length, SEATS);
   assert.doesNotMatch(csv, /fault node-?down node-1/i);
-  assert.equal(csv.match(/commands and faults of the teacher, left out: 2/g).length, SEATS);
+  assert.equal(csv.match(/actions of the teacher, not counted as the learner's: 2/g).length, SEATS);
   assert.match(csv, /Ada,.*,1,1,0,more-replicas,[^]*--replicas=1/);
 
   await click(ada, /^Class/);
@@ -147,6 +148,61 @@ async function newPage(t) {
   page.setDefaultTimeout(120_000);
   return page;
 }
+
+test("three people vote on a scenario that is presented, solve it, and are graded", async (t) => {
+  const printed = await startServer(t, EXERCISE);
+  const teacher = await newPage(t);
+  await teacher.setViewportSize({ width: 1280, height: 720 });
+  await teacher.goto(printed("Teacher"));
+
+  const seats = [];
+  for (const name of ["Ada", "Bob", "Cy"]) {
+    const seat = await teacher.context().browser().newPage({ ignoreHTTPSErrors: true, locale: "en-US", viewport: { width: 1280, height: 720 } });
+    seat.setDefaultTimeout(120_000);
+    await seat.goto(`${printed("Address")}#${printed("Code")}`);
+    await seat.getByLabel("First name").fill(name);
+    await press(seat, "Enter");
+    await sees(seat, "What do its clients get?");
+    seats.push(seat);
+  }
+  const [ada, bob, cy] = seats;
+  await picture(ada, "scenario-question");
+  await assertAccessible(ada);
+
+  await click(teacher, "Present");
+  await click(teacher.getByRole("dialog"), "The shop is scaled away");
+  await click(ada, "Refused connections");
+  await click(bob, "Refused connections");
+  await click(cy, "Slow answers");
+  await sees(teacher, "3 of 3 participants have answered");
+  await click(teacher, "Show the votes");
+  await teacher.getByRole("dialog").getByText("Answered: 3 of 3").waitFor();
+  await picture(teacher, "scenario-votes");
+  await press(teacher, "Escape");
+
+  for (const seat of seats) await sees(seat, "SECRET reason");
+  await picture(cy, "scenario-answer");
+  await click(teacher, "Next step for all");
+  for (const seat of seats) await sees(seat, "web has 2 ready Pods");
+  await picture(ada, "scenario-goal");
+
+  for (const seat of [ada, bob]) {
+    await seat.locator(".shell").click();
+    await seat.keyboard.type("kubectl scale deployment/web --replicas=2\n");
+  }
+  await click(cy, /show the solution/i);
+  await sees(cy, "SECRET solution");
+  await click(cy, /run the solution/i);
+  await click(teacher, "Back to the list");
+  await sees(teacher, "Finished: 3");
+
+  const points = async () => {
+    const csv = await (await teacher.request.get(`${printed("Results").replace(/\/?$/, "/")}people.csv`)).text();
+    return ["Ada", "Bob", "Cy"].map((name) => Number(csv.match(`${name},(\\d+)`)[1]) > 0);
+  };
+  for (let tries = 0; tries < 60 && (await points()).filter(Boolean).length < 2; tries++) await teacher.waitForTimeout(1000);
+  assert.deepEqual(await points(), [true, true, false]);
+});
 
 test("the teacher presents a failure, a seat types along, and one of 300 is found", async (t) => {
   const printed = await startServer(t, "--seats=300", "pending-cpu");

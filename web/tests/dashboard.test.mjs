@@ -151,6 +151,7 @@ test("the search finds a failure whatever is selected, and a fix that changes no
 
     await choose(page, "Service web");
     await inMenu(page, "wrong selector").click();
+    await click("Fixes");
     const length = async (text) => (await page.locator(".lab-bar", { hasText: text }).locator("i").boundingBox()).width;
     assert.ok((await length("replicas on different nodes")) > 0.8 * (await length("baseline")));
   }));
@@ -174,10 +175,15 @@ test("a lesson does not call the cluster healthy while its DNS has no ready Pod"
     await status(page, /requests to stock fail/);
   }));
 
-test("a lesson has neither the actions nor the status", () =>
+test("the first chapter has no actions, and a later lesson has those of the lab", () =>
   visit(LAPTOP, async ({ page, url }) => {
-    await page.goto(`${url}#pending-cpu`);
-    await page.locator(".card.as-pod").first().click();
+    await page.goto(`${url}#first-pod`);
+    await choose(page, "node-1");
     await inMenu(page, "Describe").waitFor();
     assert.equal(await page.locator(".outcome, .card-menu .actions").count(), 0);
+
+    await page.goto(`${url}#pending-cpu`);
+    await choose(page, "node-3");
+    await inMenu(page, "power off").click();
+    await status(page, "node-3 is off");
   }));

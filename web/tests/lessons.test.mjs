@@ -99,7 +99,7 @@ test("a lesson is found and solved with the keyboard alone, and the tab key reac
     await page.getByRole("link", { name: "Run your first Pod" }).waitFor({ state: "hidden" });
     await tabTo(page.getByRole("link", { name: "Pending on idle nodes" }));
     await press("Enter");
-    await sees("Guess first");
+    await sees("Predict");
 
     await tabTo(page.locator(".card[tabindex='0']"), "Shift+Tab");
     await press("ArrowDown", "Enter");
@@ -249,7 +249,8 @@ for (const [device, options, colorScheme] of sample([["computer", COMPUTER, "dar
       await check("Build a shop");
 
       await page.goto(`${url}#pending-cpu`);
-      await check("Guess first");
+      await check("Predict");
+      await page.locator("#story").getByRole("button", { name: /^1/ }).click();
       await click("Why?");
       await check("Back to lesson");
       await click("Break something");
@@ -288,7 +289,7 @@ for (const [device, options] of [["computer", { ...COMPUTER, viewport: { width: 
     }));
 }
 
-test("the address of a failure causes it, and its runs stay beside another view and after a reload", () =>
+test("the address of a failure causes it, and its runs stay after a reload", () =>
   visit({ ...COMPUTER, viewport: { width: 1280, height: 720 } }, async ({ page, url, click, picture }) => {
     const skipUntil = async (text) => {
       const bar = page.locator(".lab-bar", { hasText: text }).first();
@@ -299,16 +300,18 @@ test("the address of a failure causes it, and its runs stay beside another view 
 
     await page.goto(`${url}#lab/sigterm`);
     await page.locator(".lab p", { hasText: "One web Pod is deleted" }).waitFor();
+    await click("Fixes");
     await (await skipUntil("a 10s preStop sleep")).click();
     await picture("lab-protection");
     await click("apply it and run again");
+    await page.locator(".picture").waitFor();
+    await click("Fixes");
     const second = await skipUntil("Run 2: preStop");
     await picture("lab-runs");
     await assertAccessible(page);
 
-    await click("Requests");
-    await second.waitFor();
     await page.reload();
+    await click("Fixes");
     await second.waitFor();
   }));
 
@@ -366,10 +369,11 @@ test("home offers the lab, the scenarios and the course without scrolling, and t
     await page.getByRole("heading", { level: 1, name: "Empty sandbox" }).waitFor();
   }));
 
-test("an experiment shows its programme, and an earlier account opens with a click", () =>
+test("a scenario reveals its steps one by one, and the Timeline has the result of an earlier one", () =>
   visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, picture }) => {
     await page.goto(`${url}#broken-service`);
-    await page.locator(".lab-row.coming", { hasText: "web: wrong port" }).waitFor();
+    await page.locator(".lab").first().waitFor();
+    assert.equal(await page.locator(".lab-row", { hasText: "web: wrong port" }).count(), 0);
     await picture("programme-start");
 
     const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong port" });
@@ -377,7 +381,8 @@ test("an experiment shows its programme, and an earlier account opens with a cli
     await sees("the Service's targetPort is 9999");
     await picture("programme");
 
-    await page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong selector" }).click();
+    await click(/^Timeline$/);
+    await page.locator(".board").getByRole("button", { name: "web: wrong selector" }).click();
     await sees("201 of 302 requests failed.");
     await assertAccessible(page);
     await picture("programme-earlier");
@@ -392,14 +397,15 @@ test("an experiment is opened from home, changed, run again, saved and passed on
     await page.goto(url);
     await click("Scenarios");
     await page.getByRole("link", { name: "Three ways to get SIGTERM" }).click();
-    await page.locator(".lab-row.coming").first().waitFor();
-    while (!(await page.locator(".results table").isVisible())) await page.keyboard.press("Enter", { delay: 200 });
+    await page.locator(".lab").first().waitFor();
+    const steps = page.getByRole("button", { name: /skip to what happens next|run this step|show the results/i }).first();
+    for (let turn = 0; turn < 200 && !(await page.locator(".offers").isVisible()); turn += 1) await steps.click({ timeout: 500 }).catch(() => {});
     await page.locator(".results th", { hasText: "2s of grace for packer" }).waitFor();
     await page.getByRole("button", { name: /^Lesson: / }).waitFor();
     await assertAccessible(page);
     await picture("experiment-end");
 
-    await click(/^edit/);
+    await click(/^Edit$/);
     // The editor has only the lines that are in sight.
     const replicas = page.locator(".cm-line", { hasText: "replicas: 1" }).first();
     await page.locator(".cm-line").first().click();
@@ -412,7 +418,7 @@ test("an experiment is opened from home, changed, run again, saved and passed on
     assert.match(await downloaded("save the file"), /replicas: 3/);
     assert.match(await downloaded("save the report"), /<h1>Three ways/);
 
-    await page.locator(".lane span", { hasText: "Terminating" }).last().click();
+    await page.locator(".lab-row", { hasText: "worker: delete" }).click();
     await page.locator(".card", { hasText: "Terminating" }).waitFor();
 
     await click("Menu");

@@ -29,7 +29,7 @@ spec:
 test("a lesson is solved with a reload in the middle and no server after it", () =>
   visit(INSTALLING, async ({ context, page, url, sees, press, click, picture, stopServer }) => {
     await page.goto(`${url}#pending-cpu`);
-    await sees("Guess first");
+    await sees("Predict");
     await press("1", "Enter");
     await nextButton(page).waitFor();
     await press("Enter");
@@ -242,7 +242,7 @@ test("a lesson that was solved days ago comes up for review, and the answer is s
 
     await page.reload();
     await click("Start the review");
-    await sees("Guess first");
+    await sees("Card 1 of 1");
     await press("1", "Enter");
     await page.waitForFunction(() => localStorage["podlab:progress"].includes('"event": "reviewed"'));
   }));
@@ -435,13 +435,13 @@ test("after a panic or a lack of memory the page says so and goes on from the in
     await sees("0:01");
     await page.keyboard.type("create namespace survivor\n");
     await page.keyboard.press("?");
-    await page.keyboard.type(">>>");
+    await page.keyboard.type(",,,");
     await sees("0:04");
     await page.keyboard.press("Escape");
     // Each step leaves the picture, which is back once the lesson has been replayed.
     const crashes = async (provoke, message) => {
-      await click("Messages");
-      await sees("stored in etcd");
+      await click("Events");
+      await page.locator(".board table").waitFor();
       await provoke();
       await sees(message);
       await page.getByRole("button", { name: "Cluster", exact: true, pressed: true }).waitFor();

@@ -15,7 +15,7 @@ test("edges are dragged and moved by key, long Events wrap, and esc gives their 
       return [(await boxOf(page, "#story")).width, (await boxOf(page, ".shell")).height];
     };
     await page.goto(`${url}#pending-cpu`);
-    await sees("Guess first");
+    await sees("Predict");
     await page.evaluate(() => document.fonts.ready);
     const [width, height] = await sizes();
 
@@ -123,14 +123,15 @@ test("Messages, the hall and the views that lessons name are drawn without termi
   visit(STILL, async ({ page, url, sees, click, press, enter, picture }) => {
     await page.addInitScript(() => Object.defineProperty(navigator, "deviceMemory", { value: 2 }));
     await page.goto(`${url}#sandbox`);
-    await click("Messages");
+    await page.locator(".shell .current").waitFor();
+    await enter(":trace");
     await enter("kubectl delete $(kubectl get pods -o name | head -1)");
     await page.locator(".arrow.of-scheduler", { hasText: "bind it to" }).click();
     await page.locator(".arrow[aria-current=true]").waitFor();
     await picture("view-messages");
     await assertAccessible(page);
 
-    for (const view of ["etcd", "timeline", "ends", "storage", "dns", "alerts", "users", "usage", "network", "flows"]) {
+    for (const view of ["etcd", "ends", "storage", "dns", "alerts", "users", "usage", "network", "flows", "wiring", "releases", "scheduler"]) {
       await press("?");
       await enter(`:${view}`);
       await page.locator(".board").waitFor();

@@ -2,9 +2,9 @@
 ## The dashboard: tabs, keys and the help overlay
 
 dashboard-tab-timeline = Timeline
-dashboard-tab-prevent = Prevent
+dashboard-tab-prevent = Fixes
 dashboard-tab-events = Events
-dashboard-tab-more = More
+view-about = About this cluster
 dashboard-key-select = select
 dashboard-key-inspect = inspect
 dashboard-key-actions = actions
@@ -22,6 +22,13 @@ dashboard-key-cluster = cluster
 dashboard-key-history = history
 dashboard-key-complete = complete
 dashboard-key-page = page
+inspector-scheduling = scheduling
+inspector-usage = usage
+inspector-volumes = volumes
+inspector-endpoints = endpoints
+inspector-rollout = rollout
+inspector-termination = termination
+inspector-request = request path
 dashboard-key-scroll = scroll
 dashboard-key-show = show
 dashboard-key-event = event
@@ -30,7 +37,6 @@ dashboard-help-time = Time and views
 dashboard-help-after = Press ? then
 dashboard-shell = type any command, such as kubectl get pods
 dashboard-more-actions = more actions
-dashboard-inspect-long = why, describe, logs
 dashboard-log = Log
 dashboard-leave = Leave?
 dashboard-quit = Quit podlab
@@ -43,28 +49,20 @@ dashboard-timeline-empty = Nothing has happened yet. Break something on the Clus
 
 ## The cluster view. These texts have about 17 columns.
 
-dashboard-masters = masters
 dashboard-state-off = off
 dashboard-state-cut-off = cut off
 dashboard-state-alone = alone
 dashboard-state-degraded = degraded
 dashboard-state-stopped = { $part } down
 dashboard-state-leads = leads
-dashboard-state-leads-parts = leads { $parts }
+dashboard-state-leads-parts = leader: { $parts }
 dashboard-state-leases = { $count ->
     [one] lease
     *[other] leases
 }
-dashboard-state-full = full
 dashboard-calls = calls
 dashboard-calls-fail = calls fail
 dashboard-claim-fill = { $percent }% of { $size }
-dashboard-only-free = only { $amount } free
-dashboard-free = { $amount } free
-dashboard-pods-rejected = { $count ->
-    [one] 1 Pod rejected
-    *[other] { $count } Pods rejected
-    }
 dashboard-timer-about = about { $time }
 dashboard-timer-sigkill = SIGKILL in { $time }
 dashboard-timer-sigkill-short = KILL in { $time }
@@ -205,7 +203,7 @@ dashboard-fact-requested = { $resource } requests { $used }/{ $all }
 
 ## Headlines. They have no full stop, and most fit into 76 columns.
 
-dashboard-mistake = The edited experiment does not load. Type edit to correct it.
+dashboard-mistake = The edited scenario does not load. Type edit-scenario to correct it.
 dashboard-mistake-on-page = Correct the file in the editor, and run it again.
 dashboard-requests-compared = Failed requests: { $now } (last run: { $before }).
 dashboard-score-compared = Expectations met: { $now } (last run: { $before }).
@@ -218,12 +216,13 @@ dashboard-lane-failed = { $count } failed
 dashboard-lane-other-requests = other requests
 dashboard-lane-no-clients = no client traffic
 dashboard-chart = Chart
+dashboard-chart-key = legend: { $sign }
 dashboard-lane-grace = grace period
 dashboard-lane-ignored = { $signal } ignored
 dashboard-lane-data-lost = data lost
 dashboard-lane-data-kept = data kept
 
-## Fixes, and the Prevent tab
+## Fixes, and the Fixes tab
 
 dashboard-fix-testing = testing fixes...
 dashboard-fix-try = try { $fix }
@@ -235,7 +234,7 @@ dashboard-fix-repaired = This failure has already been repaired.
 dashboard-fixes-untested = The fixes could not be tested, because the failure did not happen in a copy of the cluster.
 dashboard-no-fixes = podlab has no fixes to test for this failure.
 dashboard-fix-needless = No fix is needed: this failure had no impact.
-dashboard-no-fix-helps = None of the tested fixes helps. See the Prevent tab for results.
+dashboard-no-fix-helps = None of the tested fixes helps. See the Fixes tab for results.
 dashboard-prevent-empty = Break something on the Cluster tab. podlab then repeats that failure on copies of the cluster, each with a different fix, and compares the results here.
 dashboard-running-variants = Comparing variants and possible fixes...
 
@@ -249,7 +248,7 @@ dashboard-palette-speed = Change the speed
 dashboard-palette-save = Save the actions so far as a scenario
 dashboard-palette-report = Save an HTML report
 dashboard-palette-again = Run it again
-dashboard-palette-edit = Edit the experiment
+dashboard-palette-edit = Edit the scenario
 dashboard-palette-lesson = Open the lesson about this failure
 dashboard-palette-reference = Open the Kubernetes reference
 dashboard-palette-language = Change the language
@@ -293,23 +292,38 @@ playback-tab-results = Results
 playback-tab-source = Source
 playback-step = Step { $number } of { $count }
 playback-steps = Steps
+playback-step-head = step
+playback-result-head = result
 playback-end = End
 playback-end-text = That was the last step.
 playback-run-step = run this step
 playback-show-results = show the results
+playback-plain-goal = The cluster keeps running, and the timeline waits until you reach the goal. `hint` gives a hint, and `solution` shows the solution, which earns no points.
+playback-plain-answered = Time is paused. Enter `resume` for the next step.
+playback-plain-question = Time is paused. Enter the number of your prediction, or `resume` to skip the question.
+playback-hidden = hidden
+playback-solution-failed = The solution did not reach the goal.
+playback-solved-with-solution = Reached with the solution, for no points.
+playback-solved = You reached the goal.
+playback-solution-withheld = Waiting for the class's server to send the solution.
+playback-run-solution = run the solution
+playback-solution = SOLUTION
+playback-noted = Now watch what happens.
+playback-next-step = next step
+playback-skip-question = skip the question
+playback-your-turn = { $step }: your turn
 playback-next-in = next step in { $time }
 playback-faster = { $mark } { $speed } while nothing changes
 playback-normal-speed = normal speed
 playback-speed-up = speed up waits
 playback-waits-normal = Long waits now play at normal speed.
 playback-waits-faster = Long waits now play faster.
-playback-waits-not-here = This key speeds up the waits of a narrated scenario. Press > to skip to the next event.
+playback-waits-not-here = This key speeds up the waits of a narrated scenario. Press ? > to skip to the next event.
 playback-plain-paused = Time is paused. Enter `resume` to run this step.
 playback-no-output = (no output)
 playback-log = log: { $line }
 playback-disturbed = You changed this run by hand, so it may differ from the scenario's.
-playback-results-later = The results appear here when the timeline has ended. Press > to skip ahead.
-playback-failed-requests = failed requests
+playback-results-later = The results appear here when the timeline has ended. Press ? > to skip ahead.
 playback-last-run = Compared with the last run
 playback-variants = Variants
 playback-takeaways = Takeaways
@@ -318,3 +332,5 @@ playback-break-it = Break this cluster yourself
 playback-edit = Edit a copy of the scenario
 playback-lesson = Lesson: { $title }
 playback-next = Next: { $title }
+history-reached = reached
+history-not-reached = not reached

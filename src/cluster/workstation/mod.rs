@@ -42,7 +42,7 @@ pub use podlab_guest_docker::{LocalImage, Tool as ImageTool};
 pub use podlab_machine::LogStream;
 pub use script::{AS_ADMINISTRATOR, ScriptInput, ScriptRun};
 pub use terminal::{TERMINALS_MAX, Terminal};
-pub use words::{WordCall, WordReply, word_call, word_calls};
+pub use words::{WordCall, WordReply, add_app_words, app_words, word_call, word_calls};
 
 use crate::channels::Peer;
 use crate::index::NodeIndex;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::{SimTime, SortedMap};
-use podlab_guest_words::{Reply, Request, Word};
+use podlab_guest_words::{Reply, Request, USAGE_ERROR, Word};
 use podlab_machine::ExecId;
 use podlab_machine::cri::Message;
 use podlab_machine::fs::{Content, Directory, File, Node};
@@ -14,10 +14,13 @@ use podlab_machine::image::{Executable, Tool};
 use podlab_model::Meta;
 
 use super::downloads::HeldRequest;
-use super::{Session, WorkstationState};
+use super::{Session, Workplace, WorkstationState};
 use crate::channels::Peer;
 use crate::input::Input;
 use crate::state::Cluster;
+
+/// The list comes from a stored attempt, which may have been edited.
+const APP_WORDS_MAX: usize = 200;
 
 /// A process that has called a word and waits for the reply.
 #[derive(Clone, Debug)]
@@ -58,12 +61,23 @@ pub struct WordReply {
 pub(super) struct Calls {
     pub(super) open: SortedMap<u64, OpenCall>,
     count: u64,
+    /// The names of the words that the app has added.
+    app_words: Arc<[String]>,
 }
 
 impl WordCall {
     #[must_use]
     pub fn reply(&self, code: i32, text: String) -> Input {
         Input::WordReply(WordReply { call: self.number, code, text })
+    }
+
+    /// As it was typed.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        match (self.word, self.arguments.first()) {
+            (Word::App, Some(name)) => name,
+            (word, _) => word.name(),
+        }
     }
 
     /// Whether it only lets time pass.
@@ -75,10 +89,40 @@ impl WordCall {
 
 pub(super) fn install(root: &mut Directory) {
     for name in podlab_guest_words::names() {
-        let tool = Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu });
-        let file = File { content: Content::Executable(Arc::new(tool)), ..File::new([], 0o755) };
-        root.put(&["usr", "local", "bin", name], Node::File(file)).expect("only folders are above");
+        root.put(&["usr", "local", "bin", name], program(name)).expect("only folders are above");
     }
+}
+
+fn program(name: &str) -> Node {
+    let tool = Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu });
+    Node::File(File { content: Content::Executable(Arc::new(tool)), ..File::new([], 0o755) })
+}
+
+/// Installs a program for each of these words of the app. Until then the shell does not find them,
+/// so an attempt from before a word existed replays as it was played.
+pub fn add_app_words(cluster: &mut Cluster, names: &[&str]) {
+    let is_name = |name: &&str| {
+        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+    };
+    let names = Vec::from_iter(names.iter().copied().filter(is_name).take(APP_WORDS_MAX));
+    cluster.workstation.calls.app_words = names.iter().map(|name| (*name).to_owned()).collect();
+    if matches!(cluster.workplace, Workplace::Node(_)) {
+        return;
+    }
+
+    for name in names {
+        if cluster.workstation().read_file(&format!("/usr/local/bin/{name}")).is_none() {
+            let root = cluster.workstation_machine_mut().host_files_mut();
+            // A learner who has replaced the folder by a file has no words in it.
+            let _unwritten = root.put(&["usr", "local", "bin", name], program(Word::App.name()));
+        }
+    }
+}
+
+/// The names that [`add_app_words`] was given last.
+#[must_use]
+pub fn app_words(cluster: &Cluster) -> &[String] {
+    &cluster.workstation().state.calls.app_words
 }
 
 /// The calls that await a reply, oldest first.
@@ -105,6 +149,14 @@ impl Cluster {
         if !self.is_on_workstation(peer) {
             let text = format!("podlab: `{}` works only on the workstation\n", word.name());
             return self.send_to(peer, Message::new(Reply { code: 1, text }));
+        }
+        // Such a call gets no number, since stored replies refer to the later ones by theirs.
+        if word == Word::App
+            && !arguments.first().is_some_and(|name| app_words(self).contains(name))
+        {
+            let word = arguments.first().and_then(|name| Word::from_name(name)).unwrap_or(word);
+            let text = format!("{}\n", word.help());
+            return self.send_to(peer, Message::new(Reply { code: USAGE_ERROR, text }));
         }
         if word == Word::LoadImage {
             let reply = match self.load_image(&arguments[0]) {

@@ -16,7 +16,7 @@ use super::value_parsers::{addon_parser, duration, size, timed_signal};
 /// Arguments of `play`.
 #[derive(Debug, Args)]
 pub(crate) struct Play {
-    /// A lesson, an experiment, a failure to inject (such as pending), a scenario file, manifests,
+    /// A lesson, a scenario, a failure to inject (such as pending), a scenario file, manifests,
     /// lab (the default), sandbox or empty-sandbox. You can also generate an exercise, where each
     /// number N gives a different one: a short exam (exam-cka-N, exam-ckad-N, exam-kcna-N), a
     /// full-length exam (such as exam-cka-full-N), an on-call shift (night-N) or an incident
@@ -128,16 +128,16 @@ pub struct Run {
     /// Print every Event, including routine and repeated ones. JSON output always includes them.
     #[arg(long)]
     pub events: bool,
-    /// For an experiment: try possible fixes, and print the effective ones as `variants` YAML.
+    /// For a timeline: try possible fixes, and print the effective ones as `variants` YAML.
     #[arg(long, conflicts_with = "until")]
     pub suggest: bool,
-    /// For an experiment: exit with 1 if there are warnings, such as a rollout that never finishes.
+    /// For a timeline: exit with 1 if there are warnings, such as a rollout that never finishes.
     #[arg(long)]
     pub strict: bool,
-    /// For an experiment: print every detail, including events already shown in the timelines.
+    /// For a timeline: print every detail, including events already shown in the timelines.
     #[arg(long)]
     pub verbose: bool,
-    /// For an experiment: also write an HTML report (FILE.html) or a JUnit report (FILE.xml).
+    /// For a timeline: also write an HTML report (FILE.html) or a JUnit report (FILE.xml).
     /// Repeat the option to write both.
     #[arg(long, value_name = "FILE")]
     pub report: Vec<PathBuf>,

@@ -12,7 +12,7 @@ use podlab_app::symbols::Glyphs;
 use podlab_engine::SimDuration;
 use podlab_model::Pod;
 use podlab_session::bench::{Bench, PODS_PER_NODE, scenario};
-use podlab_tui::app::App;
+use podlab_tui::TerminalApp;
 use podlab_tui::theme::{Colours, Theme};
 
 use super::args::{self, Format};
@@ -179,7 +179,7 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
 }
 
 /// The time to handle `event` and draw. The simulation between the frames is not counted.
-fn mean_frame_millis(app: &mut App, event: Option<&Event>) -> f64 {
+fn mean_frame_millis(app: &mut TerminalApp, event: Option<&Event>) -> f64 {
     let mut total = Duration::ZERO;
     for _ in 0..FRAMES {
         simulate(app, FRAME_INTERVAL);
@@ -189,19 +189,19 @@ fn mean_frame_millis(app: &mut App, event: Option<&Event>) -> f64 {
 }
 
 /// Returns the wall time that it took.
-fn simulate(app: &mut App, span: SimDuration) -> Duration {
+fn simulate(app: &mut TerminalApp, span: SimDuration) -> Duration {
     let start = now();
     app.session_mut().expect("the app was opened in a scenario").run_for(span);
     start.elapsed()
 }
 
 /// Returns the wall time that it took.
-fn draw_after(app: &mut App, event: Option<Event>) -> Duration {
+fn draw_after(app: &mut TerminalApp, event: Option<Event>) -> Duration {
     let start = now();
     if let Some(event) = event {
         app.on(event);
     }
-    app.settle();
+    app.follow_session();
     app.draw(SCREEN, &mut Buffer::empty(SCREEN));
     start.elapsed()
 }

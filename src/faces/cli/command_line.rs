@@ -63,7 +63,7 @@ pub(crate) enum Command {
     Run(Run),
     /// List or search the built-in scenarios
     List(crate::list::ListArgs),
-    /// Create a lesson, an experiment or a course from a template, a built-in scenario or your own
+    /// Create a scenario, a lesson or a course from a template, a built-in scenario or your own
     /// cluster
     New(crate::new::NewArgs),
     /// Play a scenario while you edit it. It reloads on save and shows each part of the goal

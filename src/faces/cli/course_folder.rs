@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_app::state::attempt_key::CourseKeys;
 use podlab_scenario::course::{self, CourseFolder, FILE_NAME};
 use podlab_scenario::{Folder, Scenario};
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use super::disk_folder::{self, Visits};
 use super::disk_search;
@@ -51,7 +51,7 @@ pub(super) fn around(lesson: &Path, visits: Option<Visits>) -> Option<Folder> {
 }
 
 /// A lesson that is opened by its file has the terms of its course, and leads on to the next one.
-pub(super) fn open_around(app: &mut App, lesson: &Path) {
+pub(super) fn open_around(app: &mut TerminalApp, lesson: &Path) {
     let Some(folder) = around(lesson, None) else { return };
     match CourseFolder::load(&folder) {
         Ok(loaded) => open(app, Path::new(&folder.display(FILE_NAME)), loaded),
@@ -59,18 +59,18 @@ pub(super) fn open_around(app: &mut App, lesson: &Path) {
     }
 }
 
-pub(super) fn open(app: &mut App, path: &Path, loaded: CourseFolder) {
+pub(super) fn open(app: &mut TerminalApp, path: &Path, loaded: CourseFolder) {
     let all = [&loaded.lessons[..], &loaded.unlisted].concat();
-    podlab_tui::app::course::open(app, loaded.course, loaded.lessons);
+    podlab_app::update::course::open(app, loaded.course, loaded.lessons);
     keep_attempts_apart(app, path, &all);
 }
 
 /// A course on the disk is known by its folder, since every new one has the same title.
-pub(super) fn keep_attempts_apart(app: &mut App, path: &Path, lessons: &[Arc<Scenario>]) {
+pub(super) fn keep_attempts_apart(app: &mut TerminalApp, path: &Path, lessons: &[Arc<Scenario>]) {
     let folder = own_folder(path);
     let real = folder.canonicalize().unwrap_or_else(|_| folder.to_owned());
     let keys = CourseKeys::new(&real.to_string_lossy(), lessons);
-    podlab_tui::app::course::keep_attempts_under(app, keys);
+    podlab_app::update::course::keep_attempts_under(app, keys);
 }
 
 /// Earlier releases have ignored such a file, so its folder still opens.

@@ -9,7 +9,7 @@ use crossterm::event::Event;
 use ratatui::Terminal;
 use ratatui::backend::Backend;
 
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use super::event_reader::{BURST_EVENTS_MAX, EventReader};
 use super::{progress_line, signals, terminal};
@@ -147,7 +147,7 @@ impl InputSource for Keyboard {
 /// # Errors
 /// When the terminal is gone.
 pub fn run<B: Backend>(
-    app: &mut App,
+    app: &mut TerminalApp,
     terminal: &mut Terminal<B>,
     input: &mut impl InputSource,
 ) -> io::Result<()>
@@ -205,7 +205,7 @@ where
 }
 
 /// How long the loop may wait for an event; `None` for as long as it takes.
-fn wait_time(app: &App) -> Option<Duration> {
+fn wait_time(app: &TerminalApp) -> Option<Duration> {
     if app.is_loading() {
         Some(Duration::ZERO)
     } else if app.is_serving() {
@@ -218,7 +218,7 @@ fn wait_time(app: &App) -> Option<Duration> {
 
 /// Runs the user's shell in the terminal. The cluster runs on meanwhile.
 fn lend_terminal<B: Backend>(
-    app: &mut App,
+    app: &mut TerminalApp,
     terminal: &mut Terminal<B>,
     input: &mut impl InputSource,
 ) -> io::Result<()>
@@ -246,7 +246,7 @@ where
     terminal.size().and_then(|size| terminal.resize(size.into())).map_err(io::Error::other)
 }
 
-fn draw<B: Backend>(app: &mut App, terminal: &mut Terminal<B>) -> io::Result<()>
+fn draw<B: Backend>(app: &mut TerminalApp, terminal: &mut Terminal<B>) -> io::Result<()>
 where
     B::Error: Send + Sync + 'static,
 {

@@ -2,13 +2,12 @@
 
 use std::io::Write;
 
-use serde_json::json;
-
-use podlab_app::lab::words;
 use podlab_app::locale::Locale;
+use podlab_app::outcome::words;
 use podlab_scenario::reference::{self, Entry};
 use podlab_scenario::{Language, failure};
 use podlab_tui::widget::text::wrap;
+use serde_json::json;
 
 use super::args::Format;
 use super::failure::Failure;

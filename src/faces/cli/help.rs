@@ -35,11 +35,11 @@ const MAIN: Group = Group {
     heading: "Commands",
     entries: &[
         entry("lab", "Break a demo shop or your manifests", ""),
-        entry("play", "Open a lesson, experiment or failure", "first-pod"),
+        entry("play", "Open a lesson, scenario or failure", "first-pod"),
         entry("break", "Inject one failure and report on it", "sigterm"),
         entry("run", "Run a scenario or your manifests", "bad-day"),
         entry("list", "List or search the scenarios", "storage"),
-        entry("new", "Create a lesson or an experiment", "my-lesson"),
+        entry("new", "Create a scenario or a lesson", "my-lesson"),
         entry("web", "Open the web app", "--no-open"),
         entry("join", "Join a class", "ADDRESS CODE"),
     ],

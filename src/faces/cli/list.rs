@@ -98,8 +98,8 @@ fn print_table(
     }
 
     NextSteps::default()
-        .and(format!("play {}", lessons[0].name()), "open a lesson in the app")
-        .and("run bad-day", "print the results of an experiment")
+        .and(format!("play {}", lessons[0].name()), "open it in the app")
+        .and("run bad-day", "print the results of a scenario")
         .and("list storage", "search the scenarios by keyword")
         .and("break", "list the failures you can inject")
         .print(out)

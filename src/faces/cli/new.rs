@@ -40,11 +40,11 @@ pub(crate) struct NewArgs {
     /// Create a course with one lesson in the folder NAME.
     #[arg(long, conflicts_with_all = ["from", "copy"])]
     course: bool,
-    /// Start from a copy of a built-in lesson or experiment.
+    /// Start from a copy of a built-in lesson or scenario.
     #[arg(long, value_name = "SCENARIO", conflicts_with = "from")]
     copy: Option<String>,
-    /// Create an experiment: a cluster and its failures, without lesson steps. With --from, the
-    /// experiment refers to those manifests.
+    /// Create a scenario with a timeline instead of `steps`: a cluster and its failures. With
+    /// --from, it refers to those manifests.
     #[arg(long, conflicts_with_all = ["copy", "course"])]
     experiment: bool,
 }
@@ -145,7 +145,7 @@ fn experiment_of(
     let inner = inner.ok_or_else(|| {
         let beside = quoted(&repository.root.join(name).display().to_string());
         Failure::input(format!(
-            "an experiment can refer only to files in its own folder; name it {beside} instead"
+            "a scenario can refer only to files in its own folder; name it {beside} instead"
         ))
     })?;
 
@@ -218,6 +218,7 @@ fn write_lesson(args: &New, model: Model<'_>, out: &mut dyn Write) -> Result<u8,
     if is_experiment {
         writeln!(out, "  podlab run {file}    # print its results")?;
         writeln!(out, "  podlab play {file}   # watch it; saving the file runs it again")?;
+        writeln!(out, "  podlab test {file}   # check its expectations and goals")?;
         return Ok(0);
     }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
+use podlab_app::model::folder::OwnFolder;
 use podlab_app::outgoing::OutgoingFile;
 use podlab_import::as_written;
 use podlab_lab::referring::SaveFolder;
@@ -13,7 +14,6 @@ use podlab_scenario::Language;
 use podlab_scenario::folder::FolderError;
 use podlab_scenario::own_files::gitignore::Rules;
 use podlab_scenario::own_files::{self, Files, OwnFiles};
-use podlab_tui::app::computer::OwnFolder;
 
 use super::disk_folder::{self, Visits};
 use super::failure::{Failure, warn};

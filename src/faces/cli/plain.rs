@@ -6,14 +6,13 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
 use anyhow::{Context, anyhow};
-
-use podlab_app::lab::playback::Audience;
+use podlab_app::model::leaving::Asking;
 use podlab_app::plain::block::Block;
-use podlab_tui::App;
-use podlab_tui::app::computer::is_downloading;
-use podlab_tui::app::leaving::{self, Asking};
-use podlab_tui::app::playback;
-use podlab_tui::plain::PlainMode;
+use podlab_app::state::lab::playback::Audience;
+use podlab_app::update::computer::is_downloading;
+use podlab_app::update::leaving;
+use podlab_plain::PlainMode;
+use podlab_tui::TerminalApp;
 
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;
@@ -25,18 +24,18 @@ const TICK_MICROS: u64 = 50_000;
 const SCRIPT_TICKS_MAX: u64 = 120_000_000 / TICK_MICROS;
 
 struct LinePlayer<'o> {
-    app: &'o mut App,
+    app: &'o mut TerminalApp,
     plain: PlainMode,
     out: &'o mut dyn Write,
 }
 
 /// Plays until `quit` or the end of the input.
-pub(crate) fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn play(app: &mut TerminalApp, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;
         leaving::ask_first(player.app, Asking::Warning);
-        playback::play_for(player.app, Audience::Reader);
+        player.app.play_for(Audience::Reader);
         // Reading and writing fail once the terminal is gone, which is a normal end.
         player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
     } else {

@@ -5,11 +5,18 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use podlab_app::lab::playback::Audience;
+use podlab_app::Start;
+use podlab_app::command::Command;
 use podlab_app::locale::Locale;
+use podlab_app::model::clipboard::Clipboard;
+use podlab_app::model::folder::OwnFolder;
+use podlab_app::model::leaving::Asking;
 use podlab_app::state::attempts::Opening;
+use podlab_app::state::lab::playback::Audience;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
+use podlab_app::update::review;
+use podlab_app::update::{computer, course, exam_start, language, leaving, saved_file};
 use podlab_import::Dump;
 use podlab_import::as_written::{self, Way};
 use podlab_scenario::bundle::references;
@@ -18,17 +25,11 @@ use podlab_scenario::incident::{self, Application, IncidentName};
 use podlab_scenario::{LanguageTag, Scenario, Size, catalog};
 use podlab_session::attempt::Attempt;
 use podlab_session::quoted;
-use podlab_tui::app::clipboard::{self, Clipboard};
-use podlab_tui::app::computer::OwnFolder;
-use podlab_tui::app::exam_start;
-use podlab_tui::app::leaving::{self, Asking};
-use podlab_tui::app::playback;
-use podlab_tui::app::{App, Start};
-use podlab_tui::app::{computer, course, dashboard, history, keyboard, language, saved_file};
+use podlab_tui::app::TerminalApp;
 use podlab_tui::theme::Theme;
 
 use super::applied_folder::AppliedFolder;
-use super::args::FetchOptions;
+use super::args::{self, FetchOptions};
 use super::attempt_folder::AttemptFolder;
 use super::escaping_writer::EscapingWriter;
 use super::event_reader::has_to_end;
@@ -46,8 +47,7 @@ use super::start_folder::CurrentFolder;
 use super::terminal::TerminalGuard;
 use super::watched_files::{self, WatchedFiles};
 use super::{
-    args, attempt_file, course_folder, environment, killercoda, plain, progress_line, signals,
-    sources,
+    attempt_file, course_folder, environment, killercoda, plain, progress_line, signals, sources,
 };
 
 /// The name of the scenario of `--from`.
@@ -200,7 +200,7 @@ fn app_for_manifests(
     args: &args::Play,
     language: Option<LanguageTag>,
     out: &mut dyn Write,
-) -> Result<App, Failure> {
+) -> Result<TerminalApp, Failure> {
     if args.resume.is_some() {
         return Err(Failure::input(
             "podlab does not save attempts for plain manifests, so there is nothing to resume",
@@ -216,8 +216,8 @@ fn app_for_manifests(
     let (opened, _) =
         progress_line::during(app.language(), || app.open(Arc::clone(&runnable.scenario)));
     opened.map_err(Failure::input)?;
-    app.settle();
-    dashboard::offer_additions(&mut app);
+    app.follow_session();
+    app.offer_additions();
     if let Some(folder) = &args.files {
         computer::follow_folder(&mut app, Box::new(DiskFolder::open(folder)?));
     }
@@ -251,7 +251,7 @@ pub(super) fn failure(
     let lab = sources::sized(&catalog::lab().map_err(Failure::input)?, Size::Full)?;
 
     let mut app = opened_app(Some(lab), None, &args, language)?;
-    dashboard::inject(&mut app, name);
+    app.update(Command::Inject(name.to_owned()));
     run_as_asked(&mut app, &args, out)
 }
 
@@ -278,7 +278,7 @@ fn opened_app(
     course: Option<PathBuf>,
     args: &args::Play,
     language: Option<LanguageTag>,
-) -> Result<App, Failure> {
+) -> Result<TerminalApp, Failure> {
     let name = args.scenario.as_deref().filter(|_| course.is_none());
     let resumed =
         args.resume.as_deref().map(|it| to_resume(it, scenario.as_deref())).transpose()?;
@@ -322,7 +322,7 @@ fn opened_app(
     });
     opened?;
 
-    app.settle();
+    app.follow_session();
     if let Some(folder) = folder {
         computer::follow_folder(&mut app, Box::new(folder));
     }
@@ -338,13 +338,17 @@ fn to_resume(name: &str, scenario: Option<&Scenario>) -> Result<Attempt, Failure
     Ok(attempt)
 }
 
-fn run_as_asked(app: &mut App, args: &args::Play, out: &mut dyn Write) -> Result<u8, Failure> {
+fn run_as_asked(
+    app: &mut TerminalApp,
+    args: &args::Play,
+    out: &mut dyn Write,
+) -> Result<u8, Failure> {
     prepare(app, args);
     if args.plain { plain::play(app, out) } else { run_on_terminal(app) }?;
     Ok(0)
 }
 
-fn prepare(app: &mut App, args: &args::Play) {
+fn prepare(app: &mut TerminalApp, args: &args::Play) {
     computer::download_with(app, Downloads::new(args.fetch).in_background());
     if args.plain && io::stdin().is_terminal() {
         computer::save_in(app, Box::new(CurrentFolder));
@@ -378,7 +382,7 @@ fn play_folder(
     let files = disk.files().map_err(Failure::input)?;
     let scenario = AppliedFolder::apply(&way, args.seed)?.scenario(&name, files, &locale)?;
     app.open(with_files_of(&scenario, &way, &repository.root)).map_err(Failure::input)?;
-    app.settle();
+    app.follow_session();
 
     computer::follow_folder(&mut app, Box::new(disk));
     run_as_asked(&mut app, args, out)
@@ -409,7 +413,7 @@ fn play_file(
     let way = &Repository::of_file(path, content).ways.all[0];
     let scenario = AppliedFolder::apply(way, args.seed)?.scenario(&name, &way.files(), &locale)?;
     app.open(with_files_of(&scenario, way, folder_of(path))).map_err(Failure::input)?;
-    app.settle();
+    app.follow_session();
     run_as_asked(&mut app, args, out)
 }
 
@@ -456,12 +460,12 @@ fn play_imported(
     run_as_asked(&mut app, args, out)
 }
 
-pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
+pub(super) fn run_on_terminal(app: &mut TerminalApp) -> io::Result<()> {
     run_until_left(app, WatchedFiles::default(), &[])
 }
 
 /// Reads the file of the open experiment again, and returns the files to watch.
-fn reload(app: &mut App, several_files: &[PathBuf]) -> WatchedFiles {
+fn reload(app: &mut TerminalApp, several_files: &[PathBuf]) -> WatchedFiles {
     let Some(path) = saved_file::path(app) else { return WatchedFiles::default() };
     let locale = Locale::new(app.language());
     let is_in_lab = app.session().is_some_and(|session| catalog::is_own_lab(session.scenario()));
@@ -482,15 +486,18 @@ fn reload(app: &mut App, several_files: &[PathBuf]) -> WatchedFiles {
 
 /// `files` are those of the experiment that is open already, and `several_files` those of
 /// [`Runnable::several_files`].
-fn run_until_left(app: &mut App, files: WatchedFiles, several_files: &[PathBuf]) -> io::Result<()> {
+fn run_until_left(
+    app: &mut TerminalApp,
+    files: WatchedFiles,
+    several_files: &[PathBuf],
+) -> io::Result<()> {
     if environment::variable("PODLAB_REDUCED_MOTION").is_some_and(|value| !value.is_empty()) {
         app.set_motion(Motion::Reduced);
     }
 
     computer::save_in(app, Box::new(CurrentFolder));
     leaving::ask_first(app, Asking::Menu);
-    keyboard::give_to_shell(app);
-    playback::play_for(app, Audience::Viewer);
+    app.play_for(Audience::Viewer);
     podlab_app::background::use_threads(crate::lab::threads::spawn);
     progress_line::watch()?;
     signals::catch()?;
@@ -507,7 +514,7 @@ fn run_until_left(app: &mut App, files: WatchedFiles, several_files: &[PathBuf])
     ended.or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
 }
 
-pub(super) fn save_at_end(app: &mut App) {
+pub(super) fn save_at_end(app: &mut TerminalApp) {
     app.close_attempt();
     if let Some(error) = app.lost_attempt() {
         warn(format_args!("your latest inputs were not saved: {error}"));
@@ -523,7 +530,7 @@ pub(super) fn learners_app(
     options: Options,
     folders: &[PathBuf],
     own_files: Option<&DiskFolder>,
-) -> Result<App, Failure> {
+) -> Result<TerminalApp, Failure> {
     let progress = options.progress.clone();
     let mut app = app(None, options)?;
     if let Some(path) = progress {
@@ -538,14 +545,14 @@ pub(super) fn learners_app(
         let all = AttemptFolder::in_data_folder(&data);
         course::name_attempts_with(&mut app, Box::new(move |lesson| all.unfinished_file(lesson)));
     }
-    podlab_tui::app::home::list_scenarios_of(&mut app, Rc::new(ScenarioFiles::in_current_folder()));
+    course::list_scenarios_of(&mut app, Rc::new(ScenarioFiles::in_current_folder()));
     add_folders(&mut app, folders, sources::own_lessons)?;
     Ok(app)
 }
 
 /// Lists the lessons of these folders at home, and the `others`. A course has home to itself.
 fn add_folders(
-    app: &mut App,
+    app: &mut TerminalApp,
     folders: &[PathBuf],
     others: fn() -> Vec<Result<Arc<Scenario>, Failure>>,
 ) -> Result<(), Failure> {
@@ -578,7 +585,7 @@ fn add_folders(
 ///
 /// # Errors
 /// When the scenario's cluster cannot be built.
-pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
+pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<TerminalApp> {
     let mut lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
     let mut damaged_progress = None;
     if let Some(file) = options.progress.map(ProgressFile) {
@@ -590,21 +597,21 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     let language = given.or(lesson_list.language()).or_else(environment::system_language);
     let locale = Locale::new(language.unwrap_or_default());
 
-    let mut app = App::new(
+    let mut app = TerminalApp::new(
         lesson_list,
         options.theme,
         locale,
         Start { seed: options.seed, speed: options.speed },
-    )
-    .with_host(Box::<LocalHost>::default());
-    clipboard::set(&mut app, Clipboard::detect(environment::variable));
+    );
+    app.set_host(Box::<LocalHost>::default());
+    app.clipboard = Clipboard::detect(environment::variable);
     language::prefer(&mut app, environment::lesson_language(options.language));
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;
-        app.settle();
+        app.follow_session();
     }
     if let Some(path) = damaged_progress {
-        history::report_set_aside(&mut app, &path.display().to_string());
+        review::report_set_aside(&mut app, &path.display().to_string());
     }
     Ok(app)
 }

@@ -5,10 +5,11 @@ use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use podlab_app::update::review;
 use podlab_model::text;
 use podlab_session::review::{Log, LogStore};
 use podlab_session::{Progress, ProgressStore};
-use podlab_tui::app::{App, history};
+use podlab_tui::app::TerminalApp;
 
 use super::failure::warn;
 use super::files;
@@ -110,17 +111,17 @@ impl ProgressFile {
 
 /// Lets the app keep its history in the file at `path`. The progress of other devices is merged
 /// in: each file beside it with a name such as `progress-laptop.json`.
-pub(super) fn keep_history(app: &mut App, path: &Path) {
+pub(super) fn keep_history(app: &mut TerminalApp, path: &Path) {
     #[expect(clippy::disallowed_methods, reason = "the review goes by the calendar")]
     let clock = || SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
-    history::keep(app, Box::new(clock), Some(Box::new(ProgressFile(path.to_owned()))));
+    review::keep(app, Box::new(clock), Some(Box::new(ProgressFile(path.to_owned()))));
 
     // The folder is made when something is saved.
     for entry in fs::read_dir(files::folder_of(path)).into_iter().flatten().flatten() {
         let (name, other) = (entry.file_name().display().to_string(), entry.path());
         if name.starts_with("progress") && name.ends_with(".json") && other != path {
             let text = ProgressFile(other.clone()).read().map_err(|error| error.to_string());
-            if let Err(error) = text.and_then(|text| history::merge(app, &text)) {
+            if let Err(error) = text.and_then(|text| review::merge(app, &text)) {
                 warn(format_args!("{} was skipped: {error}", other.display()));
             }
         }

@@ -54,7 +54,7 @@ fn run_scenario(
     let has_commands = args.solution.is_some() || args.script.is_some();
     if has_commands && is_stepless(&scenario) {
         return Err(Failure::input(format!(
-            "{} is an experiment, which takes its commands from its timeline, as in \
+            "{} takes its commands and solutions from its timeline, as in \
              {{at: 5s, run: [kubectl scale deployment/web --replicas=3]}}",
             scenario.name()
         )));
@@ -65,20 +65,20 @@ fn run_scenario(
 
     if args.suggest || !args.report.is_empty() {
         return Err(Failure::input(format!(
-            "--suggest and --report are for experiments, and {} is run as a lesson; `podlab handout` prints one",
+            "--suggest and --report are for scenarios with a timeline, and {} is run as a lesson; `podlab handout` prints one",
             scenario.name()
         )));
     }
 
     if args.verbose {
         return Err(Failure::input(
-            "--verbose is for experiments; --events prints more of a lesson",
+            "--verbose is for scenarios with a timeline; --events prints more of a lesson",
         ));
     }
 
     if args.strict {
         return Err(Failure::input(format!(
-            "--strict is for experiments; to check a lesson, run `podlab test --strict {}`",
+            "--strict is for scenarios with a timeline; to check a lesson, run `podlab test --strict {}`",
             args.scenario
         )));
     }

@@ -63,7 +63,7 @@ pub(super) fn print_ending(args: &args::Run, run: &Run, out: &mut Console<'_>) -
         steps = steps.and(format!("break {failure}"), "inject the related failure");
     }
     if let Some(subject) = subject {
-        steps = steps.and(format!("run {}", subject.experiment), "run the related experiment");
+        steps = steps.and(format!("run {}", subject.experiment), "run the related scenario");
     }
     steps.print(out)
 }

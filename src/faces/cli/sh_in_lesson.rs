@@ -4,6 +4,8 @@ use std::io::{self, BufRead, IsTerminal, Read, Write};
 use std::sync::Arc;
 
 use podlab_app::locale::Locale;
+use podlab_app::model::computer::DownloadError;
+use podlab_app::model::folder::OwnFolder;
 use podlab_app::why::Reader;
 use podlab_cluster::Input;
 use podlab_cluster::workstation::{LogStream, ScriptRun, WordCall, word_calls};
@@ -12,7 +14,6 @@ use podlab_scenario::own_files::Mirror;
 use podlab_scenario::run::{advance_explaining, leave_downloads_to_caller, submit};
 use podlab_scenario::words::{Word, deliver_download, download, not_available, wanted_url};
 use podlab_scenario::{Language, Run};
-use podlab_tui::app::computer::{DownloadError, OwnFolder};
 
 use super::args::{self, FetchOptions};
 use super::failure::{Failure, warn};

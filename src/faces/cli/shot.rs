@@ -3,10 +3,8 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_scenario::LanguageTag;
-use podlab_scenario::catalog;
 use podlab_tui::capture::screenshot::{Screenshot, ScreenshotError, screenshot_in};
 use podlab_tui::capture::script;
 use podlab_tui::picture;
@@ -26,18 +24,6 @@ pub(crate) struct Capture {
     /// line is one of: say TEXT, keys KEYS, wait 2s, click TEXT, drag TEXT COLUMNS.
     #[arg(long, value_name = "FILE")]
     script: Option<PathBuf>,
-    /// How key presses are interpreted. The default is `script`, or `learner` for the lab without
-    /// keys, which shows its dashboard.
-    #[arg(long, value_enum)]
-    keyboard: Option<Presser>,
-}
-
-#[derive(Clone, Copy, Debug, clap::ValueEnum)]
-enum Presser {
-    /// Keys go to the view. `;` moves the focus to the shell, and esc moves it back.
-    Script,
-    /// As in `podlab play`: letters go to the shell, and podlab's shortcuts require `?` first.
-    Learner,
 }
 
 pub(super) fn capture(
@@ -45,22 +31,16 @@ pub(super) fn capture(
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let keyboard = args.keyboard.map(|presser| match presser {
-        Presser::Script => Keyboard::Script,
-        Presser::Learner => Keyboard::Shell,
-    });
     match &args.script {
-        Some(script) => {
-            film(&args.shot, script, keyboard.unwrap_or(Keyboard::Script), language, out)
-        }
-        None => still(&args.shot, keyboard, language, out),
+        Some(script) => film(&args.shot, script, language, out),
+        None => still(&args.shot, language, out),
     }
 }
 
 fn film(
     args: &args::Shot,
     script: &Path,
-    keyboard: Keyboard,
+
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
@@ -70,9 +50,8 @@ fn film(
     }
 
     let text = files::read_text(script)?;
-    let film =
-        script::film_in(screenshot(args, language)?, &text, language.unwrap_or_default(), keyboard)
-            .map_err(|error| Failure::input(format!("{}:{error}", script.display())))?;
+    let film = script::film_in(screenshot(args, language)?, &text, language.unwrap_or_default())
+        .map_err(|error| Failure::input(format!("{}:{error}", script.display())))?;
     files::write_shared_bytes(&args.output, film.svg().as_bytes())?;
     writeln!(out, "{file}")?;
     Ok(0)
@@ -94,7 +73,7 @@ fn screenshot(args: &args::Shot, language: Option<LanguageTag>) -> Result<Screen
 
 fn still(
     args: &args::Shot,
-    keyboard: Option<Keyboard>,
+
     language: Option<LanguageTag>,
     out: &mut dyn Write,
 ) -> Result<u8, Failure> {
@@ -106,13 +85,9 @@ fn still(
         )));
     }
 
-    // Keys were written for the layout of the script keyboard. Without any, a user's view is wanted.
     let shot = screenshot(args, language)?;
-    let is_lab = shot.scenario.as_ref().is_some_and(|scenario| scenario.name() == catalog::LAB);
-    let usual = if is_lab && args.keys.is_empty() { Keyboard::Shell } else { Keyboard::Script };
-    let keyboard = keyboard.unwrap_or(usual);
 
-    let drawn = screenshot_in(shot, language.unwrap_or_default(), keyboard);
+    let drawn = screenshot_in(shot, language.unwrap_or_default());
     let buffer = drawn.map_err(|error| match error {
         ScreenshotError::Io(error) => Failure::Io(error),
         ScreenshotError::Key { .. } => Failure::input(error),

@@ -64,6 +64,18 @@ pub(crate) fn catch() -> io::Result<()> {
     threads::spawn("signals", Box::new(move || runtime.block_on(end_on_request(requests))))
 }
 
+/// Asks podlab to end once the process that has started it is gone, even if that was killed.
+#[cfg(unix)]
+pub(crate) fn end_with(parent: u32) -> io::Result<()> {
+    let watch = move || {
+        while std::os::unix::process::parent_id() == parent {
+            std::thread::sleep(Duration::from_millis(250));
+        }
+        IS_ENDING.store(true, Ordering::Relaxed);
+    };
+    threads::spawn("parent", Box::new(watch))
+}
+
 /// Sends `$request` whenever `$listener` receives its signal. On Windows each has its own type.
 macro_rules! forward {
     ($listener:expr, $request:expr, $sender:expr) => {{

@@ -2,9 +2,9 @@
 
 use std::fs;
 
+use podlab_app::model::folder::StartFolder;
 use podlab_app::outgoing::OutgoingFile;
 use podlab_lab::referring::SaveFolder;
-use podlab_tui::app::computer::StartFolder;
 
 pub(super) struct CurrentFolder;
 

@@ -12,7 +12,7 @@ use podlab_scenario::draw::card::CardDraw;
 use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::incident::{IncidentName, prove};
 use podlab_scenario::test::{Check, Report, test_explained};
-use podlab_scenario::{Scenario, Size, mutation};
+use podlab_scenario::{Scenario, Size, lazy_answers, mutation};
 
 use super::args::{Format, Paths};
 use super::console::Console;
@@ -22,6 +22,8 @@ use super::progress_line::Doing;
 use super::test_clumsy::Clumsy;
 use super::test_pages::PagesTest;
 use super::{NOT_MET, course_folder, sources, test_why};
+
+const LAZY_ANSWERS: &str = "lazy answers";
 
 /// All arguments of `test`.
 #[derive(Debug, clap::Args)]
@@ -166,11 +168,29 @@ fn test_one(
         report.checks.extend(seeds.flat_map(|seed| other_seed(scenario, seed, clumsy.strict)));
     }
 
+    // Released lessons have to pass, so only the goal of a timeline fails by a lazy answer.
+    let mut weak_goals = match has_passed {
+        true => lazy_answers::weak_goals(scenario, args.seed).map_err(Failure::input)?,
+        false => Vec::new(),
+    };
+    let spec = scenario.spec();
+    if has_passed && spec.is_narrated() && spec.steps.iter().any(|step| step.goal.is_some()) {
+        let outcome = match std::mem::take(&mut weak_goals).join("\n") {
+            found if found.is_empty() => Ok("none is accepted as a fix".to_owned()),
+            found => Err(found),
+        };
+        report.checks.push(Check { name: LAZY_ANSWERS.to_owned(), outcome });
+    }
+
     print(&report, args.files.output, out)?;
+    if !weak_goals.is_empty() {
+        print_weak_goals(scenario, LAZY_ANSWERS, &weak_goals, args, out)?;
+    }
     if args.mutate && is_experiment(scenario) {
-        warn("--mutate has no effect on an experiment, which has no goals");
+        warn("--mutate has no effect on a scenario without `steps`");
     } else if has_passed && args.mutate {
-        print_weaknesses(scenario, args, out)?;
+        let weak = mutation::weaknesses(scenario, args.seed).map_err(Failure::input)?;
+        print_weak_goals(scenario, "mutate", &weak, args, out)?;
     }
     Ok(report.is_passed())
 }
@@ -195,12 +215,14 @@ fn other_seed(scenario: &Arc<Scenario>, seed: u64, is_strict: bool) -> Vec<Check
     failed.map(|check| Check { name: format!("seed {seed}: {}", check.name), ..check }).collect()
 }
 
-fn print_weaknesses(
-    scenario: &Arc<Scenario>,
+/// They are warnings: the check passes.
+fn print_weak_goals(
+    scenario: &Scenario,
+    check: &str,
+    weak: &[String],
     args: &Test,
     out: &mut Console<'_>,
 ) -> Result<(), Failure> {
-    let weak = mutation::weaknesses(scenario, args.seed).map_err(Failure::input)?;
     let detail = if weak.is_empty() {
         "all commands needed, no goal is met early"
     } else {
@@ -209,10 +231,10 @@ fn print_weaknesses(
     match args.files.output {
         Format::Text if weak.is_empty() => {
             out.paint(Meaning::Good, "  ok  ")?;
-            writeln!(out, "  mutate  {detail}")?;
+            writeln!(out, "  {check}  {detail}")?;
         }
         Format::Text => {
-            for line in &weak {
+            for line in weak {
                 out.paint(Meaning::Warning, "  weak")?;
                 writeln!(out, "  {line}")?;
             }
@@ -220,7 +242,7 @@ fn print_weaknesses(
         Format::Json => {
             let line = json!({
                 "scenario": scenario.name(),
-                "check": "mutate",
+                "check": check,
                 "passed": true,
                 "detail": detail,
                 "weak": weak,

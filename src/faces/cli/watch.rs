@@ -4,9 +4,10 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use podlab_app::model::leaving::Asking;
+use podlab_app::update::leaving;
 use podlab_scenario::{LanguageTag, Scenario};
-use podlab_tui::App;
-use podlab_tui::app::leaving::{self, Asking};
+use podlab_tui::TerminalApp;
 use podlab_tui::author_pane::AuthorMode;
 
 use super::event_reader::has_to_end;
@@ -52,7 +53,7 @@ pub(super) fn play_file(
     mode: AuthorMode,
     step: Option<NonZeroUsize>,
     language: Option<LanguageTag>,
-) -> Result<App, Failure> {
+) -> Result<TerminalApp, Failure> {
     if args.file.is_dir() {
         let folder = args.file.display();
         return Err(Failure::input(format!("{folder} is a folder; specify a lesson file")));
@@ -71,11 +72,10 @@ pub(super) fn play_file(
     course_folder::open_around(&mut app, &args.file);
     if let Some((way, session)) = way.zip(app.session_mut()) {
         podlab_session::catch_up::catch_up(session, &way);
-        app.settle();
+        app.follow_session();
     }
     app.show_author_pane(mode);
     leaving::ask_first(&mut app, Asking::Menu);
-    podlab_tui::app::keyboard::give_to_shell(&mut app);
 
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;

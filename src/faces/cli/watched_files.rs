@@ -4,11 +4,11 @@ use std::io;
 use std::time::Duration;
 
 use crossterm::event::Event;
+use podlab_app::model::opened_signal::OpenedSignal;
 use ratatui::Terminal;
 use ratatui::backend::Backend;
 
-use podlab_tui::App;
-use podlab_tui::app::saved_file::OpenedSignal;
+use podlab_tui::TerminalApp;
 
 use super::disk_folder::{Stamps, Visits};
 use super::event_loop::{self, InputSource, Keyboard, Next};
@@ -48,10 +48,10 @@ impl WatchedFiles {
 /// Runs the app until the user leaves it. `reload` is called after each save and whenever the user
 /// opens another experiment file. It returns the files to watch from then on.
 pub(super) fn run<B: Backend>(
-    app: &mut App,
+    app: &mut TerminalApp,
     terminal: &mut Terminal<B>,
     files: WatchedFiles,
-    mut reload: impl FnMut(&mut App) -> WatchedFiles,
+    mut reload: impl FnMut(&mut TerminalApp) -> WatchedFiles,
 ) -> io::Result<()>
 where
     B::Error: Send + Sync + 'static,

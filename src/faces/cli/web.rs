@@ -6,12 +6,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context, ensure};
-use serde_json::{Value, json};
-
-use podlab_app::handout::html::escaped;
+use podlab_app::text::escaped_html;
 use podlab_scenario::course::{Course, Reader};
 use podlab_scenario::{Language, Scenario};
 use podlab_wire::site::Site;
+use serde_json::{Value, json};
 
 use super::failure::Failure;
 use super::serve::reachable;
@@ -108,7 +107,7 @@ fn name_after(site: &mut Site, course: &Course) {
     page = page.replacen("<html ", "<html data-course ", 1);
 
     for (elements, text) in [(TITLE_ELEMENTS, &course.title), (SUMMARY_ELEMENTS, &course.summary)] {
-        let text = escaped(text.get(Language::English).trim());
+        let text = escaped_html(text.get(Language::English).trim());
         for element in elements {
             if let Some((before, rest)) = page.split_once(element)
                 && let Some(end) = rest.find(['<', '"'])

@@ -2,7 +2,6 @@
 
 use std::collections::VecDeque;
 
-use podlab_app::state::preferences::Keyboard;
 use podlab_engine::{Seed, SimDuration, Stream};
 use podlab_model::Kind;
 use podlab_scenario::learning_path;
@@ -259,7 +258,7 @@ impl Generator {
     /// Presses keys in a terminal of a random size.
     fn press(&mut self, names: Vec<String>) {
         let [columns, rows] = *self.random.pick(&SCREEN_SIZES);
-        self.queue.push_back(Step::Keys { keyboard: Keyboard::Shell, columns, rows, names });
+        self.queue.push_back(Step::Keys { columns, rows, names });
     }
 
     fn kubectl(&mut self, line: String) {

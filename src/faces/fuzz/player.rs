@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
-use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_engine::SimDuration;
 use podlab_model::Meta;
@@ -12,9 +12,9 @@ use podlab_scenario::command::expand_pods;
 use podlab_scenario::{Command, Language, LessonAction};
 use podlab_session::workstation::ScriptInput;
 use podlab_session::{Cluster, Session};
-use podlab_tui::App;
-use podlab_tui::app::Start;
-use podlab_tui::capture::screenshot::{Keys, run_keys_on};
+use podlab_tui::TerminalApp;
+use podlab_tui::capture::screenshot::Keys;
+use podlab_tui::capture::screenshot::run_keys;
 use podlab_tui::theme::{Colours, Theme};
 
 use crate::step::{Step, unescape};
@@ -28,7 +28,7 @@ const SLICE: SimDuration = SimDuration::from_millis(100);
 const ANSWERED_KEYS: [u8; 5] = [b'\r', b'\t', 0x03, 0x04, 0x1a];
 
 pub(crate) struct Player {
-    app: App,
+    app: TerminalApp,
 }
 
 impl Player {
@@ -40,7 +40,7 @@ impl Player {
         let language = Language::ALL[(session.seed() % Language::ALL.len() as u64) as usize];
         let start = Start { seed: session.seed(), speed: 1_000 };
 
-        let mut app = App::new(lessons, theme, Locale::new(language), start);
+        let mut app = TerminalApp::new(lessons, theme, Locale::new(language), start);
         app.attach(session);
         Self { app }
     }
@@ -63,9 +63,9 @@ impl Player {
     pub(crate) fn play(&mut self, step: &Step, must_stop: &dyn Fn(&Cluster) -> bool) {
         match step {
             Step::Command(command) => self.run(command, must_stop),
-            Step::Keys { keyboard, columns, rows, names } => {
+            Step::Keys { columns, rows, names } => {
                 for name in names {
-                    self.press(*keyboard, name, *columns, *rows);
+                    self.press(name, *columns, *rows);
                 }
             }
             Step::Send { terminal, text } => self.send(*terminal, &unescape(text), must_stop),
@@ -76,14 +76,13 @@ impl Player {
         }
 
         self.session_mut().look_at_present();
-        self.app.settle();
+        self.app.follow_session();
     }
 
-    fn press(&mut self, keyboard: Keyboard, name: &str, columns: u16, rows: u16) {
+    fn press(&mut self, name: &str, columns: u16, rows: u16) {
         let before = self.session().clone();
-        run_keys_on(
+        run_keys(
             &mut self.app,
-            keyboard,
             Keys::parse(name).expect("keys are checked when they are read"),
             (columns, rows),
         );

@@ -3,7 +3,6 @@
 
 use std::fmt;
 
-use podlab_app::state::preferences::Keyboard;
 use podlab_engine::SimDuration;
 use podlab_model::text::with_line_feeds;
 use podlab_scenario::{Command, CommandError, fault_syntax};
@@ -14,9 +13,8 @@ use podlab_tui::capture::screenshot::Keys;
 pub enum Step {
     Command(Command),
     /// `press 80x24 ? down w`: a learner's keys in a terminal of that size. The names are those of
-    /// `podlab shot`. Earlier findings have `keys`, which presses them as a script does.
+    /// `podlab shot`.
     Keys {
-        keyboard: Keyboard,
         columns: u16,
         rows: u16,
         names: Vec<String>,
@@ -42,9 +40,8 @@ impl fmt::Display for Step {
                 write!(f, "write {name} <<END\n{text}END")
             }
             Self::Command(command) => command.fmt(f),
-            Self::Keys { keyboard, columns, rows, names } => {
-                let verb = if *keyboard == Keyboard::Script { "keys" } else { "press" };
-                write!(f, "{verb} {columns}x{rows} {}", names.join(" "))
+            Self::Keys { columns, rows, names } => {
+                write!(f, "press {columns}x{rows} {}", names.join(" "))
             }
             Self::Send { terminal, text } => write!(f, "send {terminal} {text}"),
             Self::Rewind(span) => write!(f, "rewind {span}"),
@@ -60,8 +57,7 @@ pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
 
     for (index, line) in with_line_feeds(text).lines().enumerate() {
         let step = match line.split_once(' ') {
-            Some(("keys", rest)) => parse_keys(Keyboard::Script, rest),
-            Some(("press", rest)) => parse_keys(Keyboard::Shell, rest),
+            Some(("press", rest)) => parse_keys(rest),
             Some(("send", rest)) => parse_send(rest),
             Some(("rewind", rest)) => parse_rewind(rest),
             _ => {
@@ -97,17 +93,17 @@ impl CommandLines {
     }
 }
 
-fn parse_keys(keyboard: Keyboard, text: &str) -> Result<Step, String> {
+fn parse_keys(text: &str) -> Result<Step, String> {
     let mut words = text.split_whitespace();
     let size = words.next().and_then(|size| size.split_once('x'));
     let size = size.and_then(|(columns, rows)| columns.parse().ok().zip(rows.parse().ok()));
-    let (columns, rows) = size.ok_or("for example: `keys 80x24 g down enter`")?;
+    let (columns, rows) = size.ok_or("for example: `press 80x24 ? down w`")?;
 
     let names: Vec<String> = words.map(str::to_owned).collect();
     for name in &names {
         Keys::parse(name).map_err(|error| error.to_string())?;
     }
-    Ok(Step::Keys { keyboard, columns, rows, names })
+    Ok(Step::Keys { columns, rows, names })
 }
 
 fn parse_send(text: &str) -> Result<Step, String> {
@@ -156,7 +152,7 @@ mod tests {
 
     #[test]
     fn steps_are_written_as_they_are_read() {
-        let script = "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\npress 80x24 ? x\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
+        let script = "write a.json <<END\n{}\nEND\npress 80x24 g enter\npress 80x24 ? x\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
         let steps: Vec<String> =
             parse_script(script).unwrap().iter().map(Step::to_string).collect();
         assert_eq!(steps.join("\n"), script);
@@ -173,6 +169,6 @@ mod tests {
     #[test]
     fn an_error_has_its_line() {
         assert_eq!(parse_script("hint\nrewind 1s\nhint\nwiat 1s").unwrap_err().line, 4);
-        assert_eq!(parse_script("hint\nkeys 80x24 entre").unwrap_err().line, 2);
+        assert_eq!(parse_script("hint\npress 80x24 entre").unwrap_err().line, 2);
     }
 }

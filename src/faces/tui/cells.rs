@@ -4,9 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Color, Modifier, Style};
 
+use podlab_app::markup::run::{Run, Trait};
 use podlab_app::state::preferences::CellSize;
 use podlab_app::text;
-use podlab_app::web::run::{Run, Trait};
 
 const MODIFIERS: [(Modifier, Trait); 5] = [
     (Modifier::BOLD, Trait::Bold),
@@ -20,7 +20,8 @@ pub(crate) fn of_pieces(pieces: Vec<(String, Style)>) -> Vec<Run> {
     pieces.into_iter().map(|(text, style)| run(text, style)).collect()
 }
 
-pub(crate) fn of_buffer(buffer: &Buffer) -> Vec<Vec<Run>> {
+#[must_use]
+pub fn of_buffer(buffer: &Buffer) -> Vec<Vec<Run>> {
     let area = buffer.area;
     let row = |y: u16| {
         let mut runs: Vec<Run> = Vec::new();
@@ -43,7 +44,8 @@ pub(crate) fn of_buffer(buffer: &Buffer) -> Vec<Vec<Run>> {
     (area.y..area.bottom()).map(row).collect()
 }
 
-pub(crate) fn run(text: impl Into<String>, style: Style) -> Run {
+#[must_use]
+pub fn run(text: impl Into<String>, style: Style) -> Run {
     let index = |colour| if let Some(Color::Indexed(it)) = colour { Some(it) } else { None };
     let traits = MODIFIERS.iter().filter(|(modifier, _)| style.add_modifier.contains(*modifier));
     Run {

@@ -5,18 +5,24 @@
 
 use ratatui::layout::{Position, Rect};
 
-use podlab_app::action::Half;
 use podlab_app::target::{Gesture, Seen, Target};
 use podlab_app::topology_item::TopologyItem;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HitArea {
     pub(crate) area: Rect,
     pub(crate) target: Target,
     /// The depth of the screen that it belongs to. The bars belong to none.
     pub(crate) screen: Option<usize>,
-    /// In a lesson, the half that a click gives the focus.
-    pub(crate) half: Option<Half>,
+    pub(crate) zone: Option<Zone>,
+}
+
+/// A part of a session's screen that scrolls by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Zone {
+    Story,
+    Cluster,
+    Shell,
 }
 
 /// The hit areas of one frame. A later one covers those before it.
@@ -24,7 +30,7 @@ pub(crate) struct HitArea {
 pub struct HitAreas {
     areas: Vec<HitArea>,
     screen: Option<usize>,
-    half: Option<Half>,
+    zone: Option<Zone>,
     pub(crate) seen: Seen,
 }
 
@@ -32,17 +38,17 @@ impl HitAreas {
     /// What is added from now on belongs to the screen at this depth, or to the bars.
     pub(crate) fn begin_screen(&mut self, screen: Option<usize>) {
         self.screen = screen;
-        self.half = None;
+        self.zone = None;
     }
 
-    /// What is added from now on belongs to this half of a lesson.
-    pub(crate) fn begin_half(&mut self, half: Half) {
-        self.half = Some(half);
+    /// What is added from now on belongs to this zone.
+    pub(crate) fn begin_zone(&mut self, zone: Zone) {
+        self.zone = Some(zone);
     }
 
     pub(crate) fn add(&mut self, area: Rect, target: Target) {
         if !area.is_empty() {
-            self.areas.push(HitArea { area, target, screen: self.screen, half: self.half });
+            self.areas.push(HitArea { area, target, screen: self.screen, zone: self.zone });
         }
     }
 

@@ -1,4 +1,4 @@
-//! What a screen may read while it draws or handles an action.
+//! What a screen may read while it is drawn.
 
 use std::ops::Deref;
 
@@ -7,10 +7,11 @@ use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
 use podlab_app::context::Context;
+use podlab_app::remark::Field;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::symbols::Meaning;
-use podlab_app::web::board::Field;
 
+use crate::memory::Memory;
 use crate::theme::Theme;
 
 /// The [`Context`] of the app, to which it dereferences, and a screen's place in the terminal.
@@ -22,6 +23,7 @@ pub struct ScreenContext<'a> {
     pub body: Rect,
     /// Whether this screen is the front one, which gets the keys.
     pub is_front: bool,
+    pub memory: &'a Memory,
 }
 
 impl<'a> Deref for ScreenContext<'a> {

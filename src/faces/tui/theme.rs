@@ -97,7 +97,7 @@ impl Theme {
     }
 
     #[must_use]
-    pub(crate) fn style(&self, meaning: Meaning) -> Style {
+    pub fn style(&self, meaning: Meaning) -> Style {
         match meaning {
             Meaning::Text | Meaning::Input => self.foreground(INK),
             Meaning::Muted => self.foreground(GREY),
@@ -185,7 +185,7 @@ impl Theme {
     }
 
     /// The style of what a program has printed. Text without a colour has that of `meaning`.
-    pub(crate) fn printed(&self, printed: podlab_terminal::Style, meaning: Meaning) -> Style {
+    pub fn printed(&self, printed: podlab_terminal::Style, meaning: Meaning) -> Style {
         if printed == podlab_terminal::Style::default() {
             return self.style(meaning);
         }

@@ -25,7 +25,18 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// One for each word. No image has them; the workstation installs them itself.
 pub fn commands() -> Vec<Command> {
-    names().map(|name| Command::guest(name, Installed::OnRequest, start)).collect()
+    let of_app = Command::guest(Word::App.name(), Installed::OnRequest, start_app_word);
+    names().map(|name| Command::guest(name, Installed::OnRequest, start)).chain([of_app]).collect()
+}
+
+/// The context has the name of the shared program, and only the process knows what was typed.
+fn start_app_word(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
+    let process = context.kernel.sandbox.processes.get(&context.host).expect("it is starting");
+    let mut arguments = process.argv.to_vec();
+    if let Some(path) = arguments.first_mut() {
+        *path = path.rsplit('/').next().unwrap_or_default().to_owned();
+    }
+    Ok(Box::new(Call::send(Word::App, arguments, None, context)))
 }
 
 fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)> {
@@ -38,6 +49,9 @@ fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, (i32, String)>
 
     match (word, arguments) {
         (_, [only]) if only == "--help" || only == "-h" => message(0, word.help()),
+        (Word::Save, []) => {
+            Ok(Box::new(Call::send(Word::App, vec![word.name().to_owned()], None, context)))
+        }
         _ if !word.takes(arguments.len()) => message(USAGE_ERROR, word.help()),
         (Word::Write, [name]) => Ok(Box::new(WriteFile::new(name))),
         (Word::Wait, [span]) => {

@@ -1,5 +1,5 @@
-//! The table of the words. A new word needs a variant, a place in [`Word::ALL`] and a description.
-//! The app answers it, unless `answerer` in the crate `scenario` names somebody else.
+//! The words that every workstation has, because scripts may use them too. The app answers them,
+//! unless `answerer` in the crate `scenario` names somebody else. It adds its own as [`Word::App`].
 
 use podlab_engine::SimDuration;
 
@@ -9,6 +9,8 @@ pub const USAGE_ERROR: i32 = 2;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Answer,
+    /// Any word that the app has added to the workstation. Its name is the first argument.
+    App,
     Check,
     Claim,
     Docs,
@@ -48,6 +50,7 @@ pub enum Word {
 impl Word {
     pub const ALL: &[Self] = &[
         Self::Answer,
+        Self::App,
         Self::Check,
         Self::Claim,
         Self::Docs,
@@ -80,7 +83,7 @@ impl Word {
 
     /// The words that can be typed. Only other programs ask for downloads.
     pub(crate) fn programs() -> impl Iterator<Item = Self> {
-        Self::ALL.iter().copied().filter(|word| !word.is_download())
+        Self::ALL.iter().copied().filter(|word| !word.is_download() && *word != Self::App)
     }
 
     #[must_use]
@@ -105,7 +108,7 @@ impl Word {
     #[must_use]
     pub fn takes(self, count: usize) -> bool {
         match self {
-            Self::Docs | Self::Fault | Self::Keys | Self::Why => true,
+            Self::App | Self::Docs | Self::Fault | Self::Keys | Self::Why => true,
             Self::Save => count >= 1,
             Self::Answer
             | Self::Download
@@ -131,6 +134,9 @@ impl Word {
     fn description(self) -> (&'static str, &'static str) {
         match self {
             Self::Answer => ("answer NUMBER", "Answers the question. Options count from 1."),
+            Self::App => {
+                ("podlab-word [ARGUMENT...]", "Runs the command of the app that it is named for.")
+            }
             Self::Check => (
                 "check [--skip | --expr EXPRESSION]",
                 "Runs the check of the step, goes on without it, or evaluates an expression of goals.",

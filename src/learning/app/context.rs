@@ -12,7 +12,7 @@ use podlab_session::{Cluster, Session};
 
 use crate::class::ClassLink;
 use crate::locale::Locale;
-use crate::screen_name::ScreenName;
+use crate::screen_name::{Focus, ScreenName, Sight};
 use crate::state::active_session::ActiveSession;
 use crate::state::lesson_list::LessonList;
 use crate::state::preferences::Preferences;
@@ -29,8 +29,22 @@ pub struct Context<'a> {
     /// The session being played, if any.
     pub active: Option<&'a ActiveSession>,
     pub class: Option<&'a ClassLink>,
-    /// The front screen.
+    /// The screen that has the keys.
     pub front: ScreenName,
+    pub sight: Sight,
+    /// The rows of a page in a list.
+    pub rows: usize,
+    pub medium: Medium,
+}
+
+/// What a view is made for. The front end that asks for it says so; no command depends on it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Medium {
+    #[default]
+    Terminal,
+    Page,
+    /// The plain mode, and paper.
+    Lines,
 }
 
 impl<'a> Context<'a> {
@@ -93,9 +107,22 @@ impl<'a> Context<'a> {
         self.active.map(|active| active.view.preferences).unwrap_or_default()
     }
 
-    /// Whether the open session is shown on a web page, and not in a terminal.
-    pub fn is_on_page(&self) -> bool {
-        self.preferences().page.is_some()
+    /// Whether the session has no steps: it is the lab, a sandbox or a scenario.
+    pub fn is_sandbox(&self) -> bool {
+        self.session().is_some_and(|session| session.lesson().is_sandbox())
+    }
+
+    pub fn shows_reference(&self) -> bool {
+        self.sight.aside == Some(ScreenName::Reference)
+    }
+
+    pub fn shows_challenge(&self) -> bool {
+        self.sight.aside == Some(ScreenName::Challenge)
+    }
+
+    /// Whether a view needs more room than the step has left to the picture.
+    pub fn shows_table(&self) -> bool {
+        self.sight.view.is_some_and(|view| !view.is_beside_story())
     }
 
     /// Whether the keys go to a program like vim in the shell's pane.
@@ -107,7 +134,7 @@ impl<'a> Context<'a> {
     /// Whether that program has the place of the picture too.
     pub fn is_beside_program(&self) -> bool {
         let terminal = self.active.and_then(ActiveSession::terminal);
-        self.front == ScreenName::Prompt && terminal.is_some_and(terminals::needs_rows)
+        self.sight.focus == Focus::Shell && terminal.is_some_and(terminals::needs_rows)
     }
 
     /// The text `id` with its variables filled in.

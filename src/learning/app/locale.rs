@@ -4,13 +4,10 @@ use std::sync::OnceLock;
 
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
-use unic_langid::LanguageIdentifier;
-
 use podlab_engine::SimDuration;
-use podlab_explain::diagnosis::{Message, TEXTS, Value};
+use podlab_explain::diagnosis::{Message, TEXTS, Texts, Value};
 use podlab_scenario::{Language, LanguageTag, Text};
-
-use crate::why::slip_note;
+use unic_langid::LanguageIdentifier;
 
 const ENGLISH: &str = concat!(
     include_str!("../../../assets/locales/en.ftl"),
@@ -43,7 +40,7 @@ pub struct Locale {
     pub(crate) preferred: LanguageTag,
     bundles: Vec<&'static Bundle>,
     /// A text that tells which key to press may have a wording for a web page, as `ID-on-page`.
-    pub(crate) is_for_page: bool,
+    pub(crate) speaks_of_buttons: bool,
 }
 
 impl Locale {
@@ -57,7 +54,7 @@ impl Locale {
             bundles.push(words(Language::English));
         }
         let preferred = LanguageTag::default();
-        Self { language, preferred, bundles, is_for_page: false }
+        Self { language, preferred, bundles, speaks_of_buttons: false }
     }
 
     #[must_use]
@@ -106,7 +103,8 @@ impl Locale {
     }
 
     fn format(&self, id: &str, args: Option<&FluentArgs<'_>>) -> String {
-        let on_page = self.is_for_page.then(|| format!("{id}-on-page")).filter(|id| self.has(id));
+        let on_page =
+            self.speaks_of_buttons.then(|| format!("{id}-on-page")).filter(|id| self.has(id));
         let id = on_page.as_deref().unwrap_or(id);
 
         for bundle in &self.bundles {
@@ -121,7 +119,11 @@ impl Locale {
     }
 
     pub fn in_language(&self, language: Language) -> Self {
-        Self { is_for_page: self.is_for_page, preferred: self.preferred, ..Self::new(language) }
+        Self {
+            speaks_of_buttons: self.speaks_of_buttons,
+            preferred: self.preferred,
+            ..Self::new(language)
+        }
     }
 
     /// The language in which the learner wants to read lessons.
@@ -153,8 +155,8 @@ impl Locale {
     }
 
     /// Chooses between the wordings for a web page and those for a terminal.
-    pub fn set_for_page(&mut self, is_for_page: bool) {
-        self.is_for_page = is_for_page;
+    pub fn speak_of_buttons(&mut self, speaks_of_buttons: bool) {
+        self.speaks_of_buttons = speaks_of_buttons;
     }
 }
 
@@ -182,7 +184,7 @@ fn source(language: Language) -> &'static str {
 
 fn finding_sources(language: Language) -> Vec<&'static str> {
     let sources =
-        TEXTS.iter().chain([&podlab_lab::TEXTS, &slip_note::TEXTS]).map(|texts| match language {
+        TEXTS.iter().chain([&podlab_lab::TEXTS, &SLIP_NOTES]).map(|texts| match language {
             Language::English => texts.english,
             Language::TraditionalChinese => texts.traditional_chinese,
             Language::SimplifiedChinese => texts.simplified_chinese,
@@ -204,6 +206,12 @@ fn bundle(language: Language, sources: &[&str]) -> Bundle {
     }
     bundle
 }
+
+pub(crate) const SLIP_NOTES: Texts = Texts {
+    english: include_str!("../../../assets/locales/notes/en.ftl"),
+    traditional_chinese: include_str!("../../../assets/locales/notes/zh-Hant.ftl"),
+    simplified_chinese: include_str!("../../../assets/locales/notes/zh-Hans.ftl"),
+};
 
 #[cfg(test)]
 mod tests {

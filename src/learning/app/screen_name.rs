@@ -1,21 +1,20 @@
 //! The names of the screens, by which keys and hints refer to them.
 
-/// Identifies a screen in the keymap. Each variant is the file of that name in
-/// `faces/tui/screen`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Identifies a screen in the table of commands. Each variant is the file of that name in `screen`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ScreenName {
     Home,
     /// In `class`.
     Roster,
+    /// In `cluster`: the guide, if there is one, with the cluster and the status.
     Lesson,
     Tasks,
-    /// In `dashboard`, as are the next six.
-    Dashboard,
+    /// This and the next four are in `dashboard`.
     Timeline,
     Results,
     Prevent,
     Source,
-    Views,
+    About,
     Inspector,
     Topology,
     Hall,
@@ -42,9 +41,8 @@ pub enum ScreenName {
     Route,
     Inspect,
     Fault,
-    /// In `lab`, as is the next one.
     Failures,
-    Account,
+    Challenge,
     Why,
     Reference,
     Help,
@@ -56,8 +54,11 @@ pub enum ScreenName {
     /// In `menu`: one that is narrowed by typing.
     SearchMenu,
     Consent,
+    /// The results of a class.
+    Ranking,
+    /// The shell, while it has the focus.
     Prompt,
-    Command,
+    Sheet,
     Filter,
     /// In `class`.
     Message,
@@ -70,12 +71,11 @@ impl ScreenName {
         Self::Roster,
         Self::Lesson,
         Self::Tasks,
-        Self::Dashboard,
         Self::Timeline,
         Self::Results,
         Self::Prevent,
         Self::Source,
-        Self::Views,
+        Self::About,
         Self::Inspector,
         Self::Topology,
         Self::Hall,
@@ -103,7 +103,7 @@ impl ScreenName {
         Self::Inspect,
         Self::Fault,
         Self::Failures,
-        Self::Account,
+        Self::Challenge,
         Self::Why,
         Self::Reference,
         Self::Help,
@@ -114,8 +114,9 @@ impl ScreenName {
         Self::Menu,
         Self::SearchMenu,
         Self::Consent,
+        Self::Ranking,
         Self::Prompt,
-        Self::Command,
+        Self::Sheet,
         Self::Filter,
         Self::Message,
         Self::Editor,
@@ -124,27 +125,94 @@ impl ScreenName {
     /// Whether it is shown in the pane of the story, until the learner returns to the story.
     #[must_use]
     pub fn replaces_story(self) -> bool {
-        matches!(self, Self::Why | Self::Reference | Self::Failures | Self::Account)
+        matches!(self, Self::Why | Self::Reference | Self::Challenge)
     }
 
-    /// Whether it is a tab of the dashboard on which its keys act at once.
+    /// Whether it shows the cluster or its history, so that the keys for the selection act at once.
     #[must_use]
-    pub fn is_dashboard_tab(self) -> bool {
+    pub fn has_selection(self) -> bool {
         matches!(
             self,
-            Self::Dashboard
+            Self::Lesson
+                | Self::Topology
                 | Self::Timeline
                 | Self::Results
                 | Self::Prevent
                 | Self::Source
-                | Self::Views
         )
+    }
+
+    /// Whether it is a page of the inspector that has keys of its own.
+    #[must_use]
+    pub fn is_topic(self) -> bool {
+        matches!(
+            self,
+            Self::Scheduler
+                | Self::Etcd
+                | Self::Quota
+                | Self::Storage
+                | Self::Releases
+                | Self::Termination
+                | Self::Services
+                | Self::Route
+        )
+    }
+
+    /// Whether it gets every key until it is closed, wherever the focus is.
+    #[must_use]
+    pub fn is_overlay(self) -> bool {
+        self.is_menu()
+            || self.takes_text() && self != Self::Prompt
+            || matches!(self, Self::Sheet | Self::Help | Self::Confirm | Self::Namespaces)
+    }
+
+    /// Whether letters are keys here, as in k9s. Elsewhere they begin a command.
+    #[must_use]
+    pub fn is_pager(self) -> bool {
+        matches!(
+            self,
+            Self::Table
+                | Self::Text
+                | Self::Tree
+                | Self::Events
+                | Self::Home
+                | Self::Roster
+                | Self::Menu
+                | Self::Consent
+                | Self::Ranking
+                | Self::Namespaces
+        )
+    }
+
+    /// Whether enter has something to open or to choose here.
+    #[must_use]
+    pub fn opens_on_enter(self) -> bool {
+        !matches!(
+            self,
+            Self::Text
+                | Self::About
+                | Self::Inspector
+                | Self::Tasks
+                | Self::Help
+                | Self::Compare
+                | Self::Etcd
+                | Self::Flows
+                | Self::Alerts
+                | Self::Load
+                | Self::Reference
+        )
+    }
+
+    /// Whether it is a tab beside the guide, which leaves the focus where it is.
+    #[must_use]
+    pub fn is_beside_story(self) -> bool {
+        matches!(self, Self::Topology | Self::Hall | Self::Load | Self::Trace)
     }
 
     /// Whether it is a box with a list, from which one entry is chosen.
     #[must_use]
     pub fn is_menu(self) -> bool {
-        matches!(self, Self::Menu | Self::SearchMenu | Self::Consent)
+        matches!(self, Self::Menu | Self::SearchMenu | Self::Consent | Self::Ranking)
     }
 
     /// Whether letters are text here and not commands.
@@ -153,7 +221,6 @@ impl ScreenName {
         matches!(
             self,
             Self::Prompt
-                | Self::Command
                 | Self::Filter
                 | Self::Message
                 | Self::Editor
@@ -161,5 +228,40 @@ impl ScreenName {
                 | Self::Failures
                 | Self::SearchMenu
         )
+    }
+}
+
+/// Who gets a key that no overlay takes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Focus {
+    Shell,
+    /// The cluster, or the view in its place.
+    #[default]
+    Cluster,
+}
+
+/// What is open, as far as texts and layouts depend on it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sight {
+    pub focus: Focus,
+    /// What has the keys, or would have them without the key sheet.
+    pub below_sheet: ScreenName,
+    /// What has taken the place of the story.
+    pub aside: Option<ScreenName>,
+    /// What has taken the place of the cluster.
+    pub view: Option<ScreenName>,
+    /// Whether the arrows have moved something since the key sheet was opened.
+    pub has_moved_on_sheet: bool,
+}
+
+impl Default for Sight {
+    fn default() -> Self {
+        Self {
+            focus: Focus::Cluster,
+            below_sheet: ScreenName::Lesson,
+            aside: None,
+            view: None,
+            has_moved_on_sheet: false,
+        }
     }
 }

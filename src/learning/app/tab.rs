@@ -19,7 +19,6 @@ pub enum Tab {
     Prevent,
     Source,
     Events,
-    More,
 }
 
 impl Tab {
@@ -36,7 +35,6 @@ impl Tab {
             Self::Results => "playback-tab-results",
             Self::Source => "playback-tab-source",
             Self::Events => "dashboard-tab-events",
-            Self::More => "dashboard-tab-more",
         }
     }
 }

@@ -3,23 +3,21 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::action::Action;
+use crate::command::Command;
 use crate::state::reading::Item;
 use crate::symbols::Meaning;
 use crate::tab::Tab;
 use crate::topology_item::TopologyItem;
 
 /// What a part of a frame stands for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub enum Target {
     /// The background of a pane. It hides what lies behind, and bounds a selection of text.
     Pane,
     /// Beside a box in front. A click closes that.
     Outside,
-    /// It does what a key does.
-    Button(Action),
-    /// The same, even while the screen in front takes all keys.
-    AppButton(Action),
+    /// A command for the screen that has drawn it.
+    Button(Command),
     /// A row of a list. A click selects it, and then presses enter if it `opens`.
     Row {
         index: usize,
@@ -47,11 +45,9 @@ pub enum Target {
     /// It goes to the clipboard, and into an editor that is open.
     Copy(String),
     /// The running cluster of home, and the action that opens one like it.
-    Cluster(Action),
-    /// It does what a key of the key sheet does.
-    Key(Action),
-    /// It goes to the story, whatever is in front.
-    ForStory(Action),
+    Cluster(Command),
+    /// It does what a key for this command does.
+    Key(Command),
     Tab(Tab),
     Home,
     /// The line of the time bar.
@@ -71,7 +67,6 @@ pub enum Border {
 /// What the screens have drawn that the bars refer to.
 #[derive(Debug, Default)]
 pub struct Seen {
-    pub selected: Option<TopologyItem>,
     /// Whether the options of a question, or the end of the debrief, are still below the story.
     pub must_read_on: bool,
     /// What to do next on the page of a story in pages.
@@ -85,7 +80,9 @@ pub struct Seen {
     pub why_sections: Option<usize>,
     pub is_why_open: bool,
     /// What can be done in the pane of the lab.
-    pub lab_offers: Vec<crate::lab::pane::Offer>,
+    /// Whether the inspector has more than one page.
+    pub has_pages: bool,
+    pub lab_offers: Vec<crate::markup::lab_pane::Offer>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,9 +1,8 @@
 //! Shortens, pads and measures text in columns, of which a Chinese character takes two.
 
+use podlab_model::yaml;
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
-
-use podlab_model::yaml;
 
 #[must_use]
 pub fn width(text: &str) -> usize {
@@ -152,6 +151,18 @@ pub fn yaml_lines<P>(text: &str, piece: impl Fn(&str, Option<yaml::Class>) -> P)
         lines.pop();
     }
     lines
+}
+
+/// For the contents of an element, or of an attribute in double quotes.
+pub fn escaped_html(text: &str) -> String {
+    let is_unprintable = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
+    let printable = text.replace('\r', "").replace(is_unprintable, "\u{fffd}");
+    html_escape::encode_double_quoted_attribute(&printable).into_owned()
+}
+
+/// Keeps what is at its default out of the JSON.
+pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 #[cfg(test)]

@@ -164,7 +164,8 @@ impl Class {
         let spec = lesson.scenario.spec();
         status.steps_done = status.steps_done.min(spec.steps.len());
         status.hints.retain(|step, count| {
-            spec.steps.get(*step).is_some_and(|step| *count <= step.hints.len())
+            let solutions = usize::from(spec.is_narrated());
+            spec.steps.get(*step).is_some_and(|step| *count <= step.hints.len() + solutions)
         });
         // The answers of an exam may be changed, and earn the right one only at its end.
         status.answers.retain(|step, _| *step < spec.steps.len() && spec.assessment.is_none());

@@ -145,6 +145,22 @@ pub fn updated(
     Some(*answer)
 }
 
+/// When the last failure or repair of the lab was started, in the session that is played now.
+#[must_use]
+pub fn started_at(attempt: &AttemptCopy) -> Option<SimTime> {
+    let answer = attempt.failures.answer?;
+    let is_script = matches!(answer.ticket, Ticket::Intervention(_));
+    let has_started = is_script && !matches!(answer.effect, Effect::Impossible(_));
+    attempt.failures.answered_at.filter(|_| has_started)
+}
+
+/// The answer of a seat that has not got to the last deed yet.
+#[must_use]
+pub fn still_to_come(attempt: &AttemptCopy) -> Answer {
+    let ticket = Ticket::Intervention(attempt.failures.received_count());
+    Answer { ticket, effect: Effect::Preparing }
+}
+
 /// Tells a teacher about the seats that have changed after the version `since`.
 pub fn stamp_for_teacher(stamp: &mut Stamp, class: &Class, since: u64) {
     let changed = class.seats.iter().filter(|(_, seat)| seat.version > since);

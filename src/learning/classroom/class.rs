@@ -318,7 +318,12 @@ impl Seat {
         let moved_to = Some(self.attempts.len());
         let empty = SeatAttempt { lesson, has_moved: true, moved_to, ..SeatAttempt::default() };
         let earlier = std::mem::replace(&mut self.attempts[number], empty);
-        self.attempts.push(SeatAttempt { progress_at: now, restores: None, ..earlier });
+        self.attempts.push(SeatAttempt {
+            progress_at: now,
+            restores: None,
+            dispatch: None,
+            ..earlier
+        });
     }
 
     /// Where the attempt is that once had this number. A device that was offline while the attempt

@@ -64,15 +64,35 @@ pub(super) struct Inbox {
     pub answered_at: Option<SimTime>,
     /// Another device has written this revision, and so has done what was sent before it.
     pub foreign_revision: u64,
+    /// How many deeds had been received when one last had to wait.
+    #[serde(skip)]
+    held: usize,
 }
 
 impl Inbox {
+    pub(super) fn received_count(&self) -> usize {
+        self.sent.len()
+    }
+
     /// After the database has lost data, new deeds take the places of lost ones.
     pub(super) fn receive(&mut self, sent: Vec<SentDeed>) {
         let kept = self.sent.iter().zip(&sent).take_while(|(old, new)| old == new).count();
         self.taken = self.taken.min(kept);
         self.sent = sent;
     }
+}
+
+/// The deeds that the session which is played has still to carry out, in order.
+pub fn pending(attempt: &AttemptCopy) -> impl Iterator<Item = &Intervention> {
+    let inbox = &attempt.failures;
+    let waiting = inbox.sent.iter().skip(inbox.taken).filter(|_| attempt.is_playing());
+    waiting.filter(|sent| sent.revision >= inbox.foreign_revision).map(|sent| &sent.deed)
+}
+
+/// Notes that the pending deeds have to wait, and returns whether that is news of the last one.
+pub fn hold(attempt: &mut AttemptCopy) -> bool {
+    let inbox = &mut attempt.failures;
+    std::mem::replace(&mut inbox.held, inbox.sent.len()) != inbox.sent.len()
 }
 
 /// The next deed for the session that is played.

@@ -12,6 +12,7 @@ use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::{Language, Scenario, Text, class_exam, load_stored, notes, paper};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
+const WITHHELD_SOLUTION: &str = "# Waiting for the class's server";
 /// What a seat has in place of an expression that is withheld.
 const NEVER: &str = "false";
 /// The fields of an exam's `task` that a seat needs. Any other may tell what to look for.
@@ -132,7 +133,19 @@ impl ClassLesson {
 
         let is_exam_over = disclosed.debrief && self.scenario.spec().assessment.is_some();
         for (index, step) in items(spec, "steps").enumerate() {
+            if let Some(fields) = step.as_object_mut() {
+                fields.remove("solution");
+            }
             withhold_in_step(step, index, disclosed, is_exam_over);
+        }
+        for (entry, step) in items(spec, "timeline").enumerate() {
+            let Some(index) = self.scenario.spec().step_of_entry(entry) else { continue };
+            let hints = self.scenario.spec().steps[index].hints.len();
+            let is_shown = disclosed.hints.get(&index).is_some_and(|count| *count > hints);
+            if let Some(solution) = step.get_mut("solution").filter(|_| !is_shown) {
+                *solution = json!([WITHHELD_SOLUTION]);
+            }
+            withhold_in_step(step, index, disclosed, false);
         }
 
         document
@@ -162,10 +175,6 @@ fn withhold_goals(spec: &mut Value) {
 }
 
 fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed, is_exam_over: bool) {
-    if let Some(fields) = step.as_object_mut() {
-        fields.remove("solution");
-    }
-
     for hint in items(step, "hints").skip(disclosed.hints.get(&index).copied().unwrap_or(0)) {
         // A hint with a condition keeps that, since the seat evaluates it.
         if hint.get("when").is_some() {
@@ -176,7 +185,7 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed, is_ex
         }
     }
 
-    if let Some(options) = step["predict"].get("options").and_then(Value::as_array).map(Vec::len)
+    if let Some(options) = step.pointer("/predict/options").and_then(Value::as_array).map(Vec::len)
         && !disclosed.answers.contains_key(&index)
         && !is_exam_over
     {
@@ -218,6 +227,11 @@ fn withhold(object: &mut Value, field: &str) {
 #[must_use]
 pub fn is_withheld(text: &Text) -> bool {
     text.get(Language::English) == PLACEHOLDER
+}
+
+#[must_use]
+pub fn is_solution_withheld(solution: &[String]) -> bool {
+    solution == [WITHHELD_SOLUTION]
 }
 
 fn placeholder() -> Value {

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use podlab_scenario::{GoalState, Lesson};
+use podlab_scenario::format::ScenarioSpec;
+use podlab_scenario::{GoalState, Lesson, SolutionState};
 use podlab_session::Fault;
 
 use super::blackboard::Post;
@@ -139,9 +140,9 @@ pub struct Upload {
 pub struct Status {
     pub steps_done: usize,
     pub is_finished: bool,
-    /// How many hints were asked for, by step.
+    /// How many hints were asked for, by step. The solution of a timeline's goal comes after the last.
     pub hints: BTreeMap<usize, usize>,
-    /// The chosen option, by step.
+    /// The chosen option, by step. For a question that was skipped, it is the number of options.
     pub answers: BTreeMap<usize, usize>,
     /// The indexes of the wrong answers that were caught.
     pub mistakes: BTreeSet<usize>,
@@ -265,8 +266,11 @@ pub struct SeatRow {
     pub secret: String,
     pub lesson: usize,
     pub steps_done: usize,
+    /// Also if only something to read is left.
     pub is_finished: bool,
     pub hints: usize,
+    /// The first option that was chosen, by step. Empty in an exam.
+    pub answers: BTreeMap<usize, usize>,
     pub mistakes: BTreeSet<usize>,
     pub is_paused: bool,
     pub hand_since: Option<u64>,
@@ -288,6 +292,18 @@ impl Refusal {
 }
 
 impl Status {
+    /// Whether nothing is left to solve or to answer, though there may be something to read.
+    #[must_use]
+    pub fn has_done_all(&self, spec: &ScenarioSpec) -> bool {
+        let last_goal = spec.steps.iter().rposition(|step| step.goal.is_some());
+        let mut questions =
+            spec.steps.iter().enumerate().filter(|(_, step)| step.predict.is_some());
+        self.is_finished
+            || spec.assessment.is_none()
+                && last_goal.is_some_and(|last| self.steps_done > last)
+                && questions.all(|(index, _)| self.answers.contains_key(&index))
+    }
+
     #[must_use]
     pub fn of(lesson: &Lesson, instructions_done: usize) -> Self {
         let is_finished = lesson.is_finished();
@@ -297,11 +313,20 @@ impl Status {
             if matches!(step.goal, GoalState::Reached { .. }) || lesson.is_skipped(index) {
                 status.steps_done += 1;
             }
-            if !step.hints.is_empty() {
+            let written = &lesson.scenario().spec().steps[index];
+            if step.solution != SolutionState::Hidden {
+                status.hints.insert(index, written.hints.len() + 1);
+            } else if !step.hints.is_empty() {
                 status.hints.insert(index, step.hints.len());
             }
+
             if let Some(answer) = step.answer {
                 status.answers.insert(index, answer.option);
+            } else if let Some(question) = &written.predict
+                && lesson.is_timed()
+                && index < lesson.current()
+            {
+                status.answers.insert(index, question.options.len());
             }
         }
 

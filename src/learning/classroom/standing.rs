@@ -62,6 +62,7 @@ impl Standing {
             _ if lesson.is_lost() => Obstacle::Lost,
             _ if lesson.shown_question().is_some() => Obstacle::Question,
             _ if !has_goal || lesson.is_behind() => Obstacle::Reading,
+            _ if lesson.is_timed() && lesson.awaited_goal().is_none() => Obstacle::Reading,
             Some(Unmet::Part(index)) => Obstacle::Part(index),
             Some(Unmet::Conditions { holding, total }) => Obstacle::Conditions { holding, total },
             Some(Unmet::Hold) => Obstacle::Hold,

@@ -29,9 +29,13 @@ use super::sitting::{Deadline, Grant};
 use super::standing::Standing;
 use super::trial::StartTrialProcess;
 
-/// A seat is stuck when it has made no progress for twice the median of the class, and for this
-/// long.
+/// A seat is stuck when it has made no progress for this long, and for [`STUCK_SECONDS_BEHIND`]
+/// longer than the median of the class.
 const STUCK_SECONDS_MIN: u64 = 180;
+/// A difference stays the same while everybody waits, so the mark stays too.
+const STUCK_SECONDS_BEHIND: u64 = 90;
+/// After this long it is stuck, whatever the others do.
+const STUCK_SECONDS_MAX: u64 = 600;
 /// Stands for a watched seat that has not come back yet after a loss. Seats are numbered from 1.
 const ABSENT_SEAT: SeatId = 0;
 
@@ -567,7 +571,8 @@ impl TeacherClient {
     /// minutes without progress, to which each hint adds one and each wrong answer two.
     #[must_use]
     pub fn ranking(&self) -> Vec<(SeatId, Need)> {
-        let stuck_seconds = STUCK_SECONDS_MIN.max(2 * self.median_seconds());
+        let stuck_seconds = (self.median_seconds() + STUCK_SECONDS_BEHIND)
+            .clamp(STUCK_SECONDS_MIN, STUCK_SECONDS_MAX);
         let mut ranking: Vec<(SeatId, Need)> =
             self.seats.iter().map(|(id, seat)| (*id, self.need(seat, stuck_seconds))).collect();
         ranking.stable_sort_by_key(|(id, need)| {

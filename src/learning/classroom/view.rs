@@ -1,5 +1,7 @@
 //! What a seat and what a teacher sees of a class.
 
+use std::collections::BTreeMap;
+
 use super::class::{Class, Seat};
 use super::protocol::{
     AttemptCursor, AttemptId, AttemptView, ClassState, ClientId, SeatId, SeatRequest, SeatRow,
@@ -110,12 +112,14 @@ impl Class {
                 .retain(|index| self.lessons[attempt.lesson].wrong_answer(name) != Some(*index));
         }
 
+        let lesson = &self.lessons[attempt.lesson];
         SeatRow {
             name: seat.name.clone(),
             secret: seat.secret.clone(),
             lesson: attempt.lesson,
             steps_done: self.steps_done(attempt),
-            is_finished: attempt.status.is_finished,
+            is_finished: attempt.status.has_done_all(lesson.scenario.spec()),
+            answers: if lesson.is_exam() { BTreeMap::new() } else { attempt.own_answers() },
             hints: attempt.own_hints().values().sum(),
             mistakes,
             is_paused: seat.is_paused,

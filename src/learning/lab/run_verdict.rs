@@ -106,7 +106,7 @@ impl<'p> RunVerdict<'p> {
 }
 
 fn kinds_of(item: &Item, is_run_over: bool) -> Vec<CaseKind> {
-    if item.error().is_some() {
+    if item.error().is_some() && item.is_judged {
         return vec![CaseKind::Impossible];
     }
 

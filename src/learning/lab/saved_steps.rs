@@ -14,6 +14,7 @@ use podlab_session::Session;
 use podlab_session::past::Past;
 use podlab_session::recording::{TypedCommand, typed_commands};
 
+use crate::generated_names;
 use crate::live::{Step, StepKind, steps};
 use crate::recording::in_one_line;
 use crate::trial::LabError;
@@ -70,6 +71,12 @@ impl Saved {
             saved.add_typed(session, typed);
         }
         saved.entries.stable_sort_by_key(|(at, _)| *at);
+
+        let mut past = Past::at_arrival(session);
+        for (at, entry) in &mut saved.entries {
+            past.advance(session, at.saturating_sub(SimDuration::from_micros(1)));
+            generated_names::replace(entry, past.cluster());
+        }
         Ok(saved)
     }
 
@@ -134,6 +141,7 @@ impl Saved {
             }
         } else if !(typed.has_failed && command.starts_with("fault ")) {
             let entry = with_outcome(json!({"run": [command]}), typed.has_failed);
+
             self.entries.push((typed.at, entry));
         }
     }

@@ -79,7 +79,7 @@ impl Recipe {
         let accounts = baseline.items.iter().map(|item| item.account());
         let windows =
             accounts.map(|account| account.map_or(0, |account| account.outcome.requests_sent));
-        let length = Length::Fixed(baseline.recording().until.since(baseline.started_at));
+        let length = Length::Fixed(baseline.played_for());
         Self { scenario, timeline: Timeline::File { windows: windows.collect() }, length }
     }
 
@@ -127,7 +127,7 @@ impl Recipe {
             }
             Timeline::Failure { wanted, expect } => {
                 let copy = fork();
-                let cue = Cue::of_failure(Break::clone(wanted), *expect, &copy);
+                let cue = Cue::of_failure(Break::clone(wanted), expect.clone(), &copy);
                 (copy, cue)
             }
             Timeline::Plan { plan, lasts } => {

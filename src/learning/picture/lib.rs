@@ -150,7 +150,7 @@ impl Picture {
         secrecy::apply(&mut picture, options);
         picture.show_what_explains(options.symptoms_only);
         picture.news = News::of(&picture);
-        picture.news.iter_mut().for_each(|news| secrecy::apply_to_news(news, options));
+
         picture
     }
 

@@ -1,4 +1,5 @@
-//! The one sentence below the picture: the gravest trouble, or else the latest change.
+//! What has just happened, for the sentence below a lesson's picture. What is wrong is in
+//! [`problem`](crate::problem).
 
 use std::sync::Arc;
 
@@ -7,10 +8,11 @@ use serde::Serialize;
 use podlab_engine::SimTime;
 
 use crate::Picture;
+use crate::access::Subject;
 use crate::echo::Echo;
+use crate::forbidden::Forbidden;
 use crate::mark::{Id, Mark};
 use crate::pod::{ContainerRole, Hindrance, PodCard};
-use crate::problem::{self, Dated, Problem};
 use crate::workload::{Progress, Workload};
 
 #[derive(Clone, Debug, Serialize)]
@@ -46,13 +48,16 @@ pub enum Headline {
     Completed {
         pod: Id,
     },
-    #[serde(untagged)]
-    Problem(Problem),
+    /// The API server has refused a request.
+    Forbidden {
+        subject: Subject,
+        forbidden: Forbidden,
+    },
 }
 
 impl News {
     pub(crate) fn of(picture: &Picture) -> Option<Self> {
-        [own_request, gravest_problem, selection, latest_change]
+        [own_request, refusal, selection, latest_change]
             .into_iter()
             .find_map(|source| source(picture))
     }
@@ -70,39 +75,13 @@ fn selection(picture: &Picture) -> Option<News> {
     is_latest.then(|| News { at: None, what: Headline::Echo(echo.clone()) })
 }
 
-fn gravest_problem(picture: &Picture) -> Option<News> {
-    let dated = problem::all(picture).into_iter().find(|dated| is_news(dated, picture))?;
-    Some(News { at: dated.at, what: Headline::Problem(dated.problem) })
-}
-
-fn is_news(Dated { at, problem }: &Dated, picture: &Picture) -> bool {
-    match problem {
-        // What another team's namespace lacks is no news while the picture is about this one.
-        Problem::Denied { workload, .. } | Problem::Lacking { workload, .. } => {
-            let has_subject = picture.groups().any(|group| group.is_subject);
-            let mut near = picture
-                .bands
-                .iter()
-                .filter(|band| band.has_subject || band.is_system || !has_subject);
-            near.any(|band| band.id.name == workload.namespace)
-        }
-        // It stays failed, so it is news only until another Pod changes.
-        Problem::JobFailed { .. } => picture.pods().all(|pod| Some(pod.since) <= *at),
-        // The cards show these well enough, and a lesson may be about something else.
-        Problem::Master { .. }
-        | Problem::Unanswered { .. }
-        | Problem::Slow { .. }
-        | Problem::Claim { .. }
-        | Problem::Restricted { .. }
-        | Problem::QuotaFull { .. }
-        | Problem::Unready { .. }
-        | Problem::Unstable { .. }
-        | Problem::Terminating { .. }
-        | Problem::Misrouted { .. }
-        | Problem::Call { .. }
-        | Problem::Unlisted { .. } => false,
-        _ => true,
-    }
+fn refusal(picture: &Picture) -> Option<News> {
+    picture.access.holders.iter().find_map(|holder| {
+        let forbidden = holder.forbidden.clone()?;
+        // A Pod that tries again and again would make the time run.
+        let at = forbidden.pod.is_none().then_some(forbidden.at);
+        Some(News { at, what: Headline::Forbidden { subject: holder.subject.clone(), forbidden } })
+    })
 }
 
 fn latest_change(picture: &Picture) -> Option<News> {

@@ -1,5 +1,5 @@
 //! Everything in a picture that needs attention. This is the one list of what is wrong: the
-//! dashboard groups it by cause, and the sentence below a lesson's picture tells its first entry.
+//! status groups it by cause.
 //!
 //! It reads only the picture, so it knows nobody's actions and cannot give a secret away.
 
@@ -12,14 +12,11 @@ use podlab_cluster::{ComponentName, EndedRequest};
 use podlab_engine::{SimDuration, SimTime, Sort};
 
 use crate::Picture;
-use crate::access::Subject;
 use crate::claim::{Claim, DiskFault};
 use crate::client::{Client, Loss};
 use crate::control_plane::{Ailment, PARTS, Quorum};
-use crate::forbidden::Forbidden;
 use crate::lane::{NodeState, Power};
 use crate::mark::{Id, Mark};
-use crate::obstacle::Obstacle;
 use crate::pod::PodCard;
 use crate::service::Gap;
 use crate::workload::{Denial, Progress, Workload};
@@ -45,9 +42,7 @@ pub enum Problem {
     Losing {
         client: Arc<str>,
         extent: Extent,
-        /// `None` in a picture that keeps a secret.
-        loss: Option<Loss>,
-        obstacle: Option<Obstacle>,
+        loss: Loss,
     },
     /// None of its recent requests has ended.
     Unanswered {
@@ -56,14 +51,6 @@ pub enum Problem {
     /// A picture has no history, so only a caller with a recording can tell.
     Slow {
         client: Arc<str>,
-    },
-    Forbidden {
-        subject: Subject,
-        forbidden: Forbidden,
-    },
-    NoDisk {
-        pod: Id,
-        fault: DiskFault,
     },
     /// It is full, lost or being deleted.
     Claim {
@@ -156,23 +143,15 @@ pub enum Extent {
     Some,
 }
 
-#[derive(Clone, Debug)]
-pub struct Dated {
-    /// Since when it is so, if the cluster knows.
-    pub at: Option<SimTime>,
-    pub problem: Problem,
-}
-
 /// The gravest first.
 #[must_use]
-pub fn all(picture: &Picture) -> Vec<Dated> {
+pub fn all(picture: &Picture) -> Vec<Problem> {
     let sources = [
         control_plane,
         clients,
         disks,
         nodes,
         denials,
-        forbidden,
         failed_jobs,
         pods,
         namespaces,
@@ -186,33 +165,29 @@ pub fn all(picture: &Picture) -> Vec<Dated> {
     problems
 }
 
-fn undated(problem: Problem) -> Dated {
-    Dated { at: None, problem }
-}
-
-fn control_plane(picture: &Picture, problems: &mut Vec<Dated>) {
+fn control_plane(picture: &Picture, problems: &mut Vec<Problem>) {
     let Some(plane) = &picture.control_plane else { return };
     if !plane.quorum.holds() {
-        problems.push(undated(Problem::NoQuorum(plane.quorum)));
+        problems.push(Problem::NoQuorum(plane.quorum));
     }
     for part in PARTS {
         for (machine, ailment) in plane.machines.iter().zip(plane.ailments(part)) {
             let ailing =
                 |ailment| Problem::Ailing { part, machine: Arc::clone(&machine.name), ailment };
-            problems.extend(ailment.map(ailing).map(undated));
+            problems.extend(ailment.map(ailing));
         }
         if !plane.works(part) {
-            problems.push(undated(Problem::Idle(part)));
+            problems.push(Problem::Idle(part));
         }
     }
     for machine in &plane.machines {
         if machine.power != Power::On || machine.parts.iter().any(|duty| !duty.mark().is_well()) {
-            problems.push(undated(Problem::Master { machine: Arc::clone(&machine.name) }));
+            problems.push(Problem::Master { machine: Arc::clone(&machine.name) });
         }
     }
 }
 
-fn clients(picture: &Picture, problems: &mut Vec<Dated>) {
+fn clients(picture: &Picture, problems: &mut Vec<Problem>) {
     let mut clients = Vec::from_iter(picture.clients());
     clients.reverse();
     clients.stable_sort_by_key(|client| Reverse((client.losing_since, client.rate)));
@@ -220,11 +195,13 @@ fn clients(picture: &Picture, problems: &mut Vec<Dated>) {
     for client in clients {
         let name = Arc::clone(&client.name);
         if let Some(loss) = client.traffic.loss {
-            let (extent, obstacle) = (extent(client, picture.now), client.obstacle.clone());
-            let problem = Problem::Losing { client: name, extent, loss: Some(loss), obstacle };
-            problems.push(Dated { at: client.losing_since, problem });
+            problems.push(Problem::Losing {
+                client: name,
+                extent: extent(client, picture.now),
+                loss,
+            });
         } else if client.traffic.total() == 0 {
-            problems.push(undated(Problem::Unanswered { client: name }));
+            problems.push(Problem::Unanswered { client: name });
         }
     }
 }
@@ -239,27 +216,19 @@ fn extent(client: &Client, now: SimTime) -> Extent {
     }
 }
 
-fn disks(picture: &Picture, problems: &mut Vec<Dated>) {
+fn disks(picture: &Picture, problems: &mut Vec<Problem>) {
     let is_full = |claim: &Claim| {
         let mut faults = claim.mounts.iter().map(|mount| &mount.fault).chain([&claim.fault]);
         faults.any(|fault| *fault == Some(DiskFault::Full))
     };
     for claim in picture.claims() {
-        for mount in &claim.mounts {
-            // A disk fills up without any change to its Pod.
-            let pod = picture.pods().find(|pod| pod.id == mount.pod);
-            let at = pod.filter(|_| mount.fault != Some(DiskFault::Full)).map(|pod| pod.since);
-            let problem =
-                mount.fault.clone().map(|fault| Problem::NoDisk { pod: mount.pod.clone(), fault });
-            problems.extend(problem.map(|problem| Dated { at, problem }));
-        }
         if is_full(claim) || matches!(claim.status.as_deref(), Some("Terminating" | "Lost")) {
-            problems.push(undated(Problem::Claim { claim: claim.id.clone() }));
+            problems.push(Problem::Claim { claim: claim.id.clone() });
         }
     }
 }
 
-fn nodes(picture: &Picture, problems: &mut Vec<Dated>) {
+fn nodes(picture: &Picture, problems: &mut Vec<Problem>) {
     for (index, lane) in picture.lanes.iter().enumerate() {
         let node = lane.node.clone();
         match lane.state {
@@ -268,69 +237,51 @@ fn nodes(picture: &Picture, problems: &mut Vec<Dated>) {
                 let tallies = picture.workloads().map(|workload| workload.spread.lanes[index]);
                 let doubted = tallies.filter(|tally| tally.worst >= Some(Mark::Unknown));
                 let pods = doubted.map(|tally| tally.count - tally.well).sum();
-                problems
-                    .push(Dated { at: lane.since, problem: Problem::NodeNotReady { node, pods } });
+                problems.push(Problem::NodeNotReady { node, pods });
             }
             _ if lane.power != Power::On => {
-                problems.push(undated(Problem::Unnoticed { node, power: lane.power }))
+                problems.push(Problem::Unnoticed { node, power: lane.power })
             }
             NodeState::Cordoned | NodeState::Pressure(_) => {
-                problems.push(undated(Problem::Restricted { node }))
+                problems.push(Problem::Restricted { node })
             }
             NodeState::Ready | NodeState::Forbidden => {}
         }
     }
 }
 
-fn denials(picture: &Picture, problems: &mut Vec<Dated>) {
+fn denials(picture: &Picture, problems: &mut Vec<Problem>) {
     for workload in picture.workloads() {
         let denied = |denial| Problem::Denied { workload: workload.id.clone(), denial };
-        problems.extend(workload.denial.map(denied).map(undated));
+        problems.extend(workload.denial.map(denied));
     }
     for quota in picture.bands.iter().flat_map(|band| &band.quotas) {
         // A resource that is forbidden altogether is always at its limit.
         if quota.meters.iter().any(|meter| meter.used.milli >= meter.hard.milli.max(1)) {
-            problems.push(undated(Problem::QuotaFull { quota: quota.id.clone() }));
+            problems.push(Problem::QuotaFull { quota: quota.id.clone() });
         }
     }
 }
 
-fn forbidden(picture: &Picture, problems: &mut Vec<Dated>) {
-    for holder in &picture.access.holders {
-        let Some(forbidden) = holder.forbidden.clone() else { continue };
-        // A Pod that tries again and again would make the time run.
-        let at = forbidden.pod.is_none().then_some(forbidden.at);
-        problems.push(Dated {
-            at,
-            problem: Problem::Forbidden { subject: holder.subject.clone(), forbidden },
-        });
-    }
-}
-
-fn failed_jobs(picture: &Picture, problems: &mut Vec<Dated>) {
+fn failed_jobs(picture: &Picture, problems: &mut Vec<Problem>) {
     for job in picture.workloads() {
         if matches!(job.progress, Progress::Done { has_failed: true, .. }) {
-            let at = job.pods.iter().map(|pod| pod.since).max();
-            problems.push(Dated {
-                at,
-                problem: Problem::JobFailed { job: job.id.clone(), reason: job.failure.clone() },
-            });
+            problems.push(Problem::JobFailed { job: job.id.clone(), reason: job.failure.clone() });
         }
     }
 }
 
 /// The latest first.
-fn pods(picture: &Picture, problems: &mut Vec<Dated>) {
+fn pods(picture: &Picture, problems: &mut Vec<Problem>) {
     let cards = picture
         .workloads()
         .flat_map(|workload| workload.pods.iter().map(move |pod| (workload, pod)));
-    let dated = |(workload, pod): (&Workload, &PodCard)| {
-        Some(Dated { at: Some(pod.since), problem: of_pod(workload, pod, picture.now)? })
-    };
-    let mut found = Vec::from_iter(cards.filter_map(dated));
+    let mut found = Vec::from_iter(
+        cards.filter_map(|(workload, pod)| Some((pod.since, of_pod(workload, pod, picture.now)?))),
+    );
     found.reverse();
-    found.stable_sort_by_key(|dated| Reverse(dated.at));
-    problems.extend(found);
+    found.stable_sort_by_key(|(since, _)| Reverse(*since));
+    problems.extend(found.into_iter().map(|(_, problem)| problem));
 }
 
 fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Problem> {
@@ -354,30 +305,30 @@ fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Problem> 
     })
 }
 
-fn namespaces(picture: &Picture, problems: &mut Vec<Dated>) {
+fn namespaces(picture: &Picture, problems: &mut Vec<Problem>) {
     for band in &picture.bands {
         if band.ending.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
-            problems.push(undated(Problem::Held { namespace: band.id.clone() }));
+            problems.push(Problem::Held { namespace: band.id.clone() });
         }
         let rest = band.rest.spread.all;
         if !band.is_system && !rest.is_well() {
-            problems.push(undated(Problem::Unlisted {
+            problems.push(Problem::Unlisted {
                 namespace: band.id.clone(),
                 pods: rest.count - rest.well,
-            }));
+            });
         }
     }
 }
 
-fn services(picture: &Picture, problems: &mut Vec<Dated>) {
+fn services(picture: &Picture, problems: &mut Vec<Problem>) {
     for service in picture.services() {
         let id = service.id.clone();
         if service.gap == Some(Gap::PicksNoPod) {
-            problems.push(undated(Problem::LeadsNowhere { service: id }));
+            problems.push(Problem::LeadsNowhere { service: id });
         } else if service.has_wrong_port()
             || matches!(service.gap, Some(Gap::NoPort(_) | Gap::Missing))
         {
-            problems.push(undated(Problem::Misrouted { service: id }));
+            problems.push(Problem::Misrouted { service: id });
         }
     }
     for attempt in picture
@@ -385,20 +336,18 @@ fn services(picture: &Picture, problems: &mut Vec<Dated>) {
         .flat_map(|workload| &workload.calls)
         .filter_map(|call| call.failed.clone())
     {
-        problems.push(undated(Problem::Call {
+        problems.push(Problem::Call {
             pod: attempt.pod,
             service: attempt.service,
             url: attempt.url,
-        }));
+        });
     }
 }
 
 /// While a Pod starts or stops, its controller may be right to wait.
-fn shortages(picture: &Picture, problems: &mut Vec<Dated>) {
+fn shortages(picture: &Picture, problems: &mut Vec<Problem>) {
     for workload in picture.workloads().filter(|it| it.missing > 0 && it.spread.all.is_well()) {
-        problems.push(undated(Problem::Lacking {
-            workload: workload.id.clone(),
-            missing: workload.missing,
-        }));
+        problems
+            .push(Problem::Lacking { workload: workload.id.clone(), missing: workload.missing });
     }
 }

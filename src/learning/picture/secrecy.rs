@@ -10,11 +10,9 @@ use crate::control_plane::Ailment;
 use crate::echo::{Echo, Fate};
 use crate::entrance::Acceptance;
 use crate::mark::{Id, Mark, Spread};
-use crate::news::{Headline, News};
 use crate::obstacle::Obstacle;
 use crate::options::{Options, Show};
 use crate::pod::{Hindrance, PodCard};
-use crate::problem::Problem;
 use crate::ruler::Stop;
 use crate::service::{Gap, LinkState, Service};
 use crate::workload::{Progress, Workload};
@@ -62,15 +60,6 @@ pub(crate) fn apply(picture: &mut Picture, options: &Options) {
         }
     }
     veil_access(&mut picture.access, |id| is_veiled(id) || hidden.contains(id));
-}
-
-/// How requests fail is often what a question asks.
-pub(crate) fn apply_to_news(news: &mut News, options: &Options) {
-    if let Headline::Problem(Problem::Losing { loss, .. }) = &mut news.what
-        && (options.symptoms_only || !options.veil.is_empty())
-    {
-        *loss = None;
-    }
 }
 
 fn clients(picture: &mut Picture) -> impl Iterator<Item = &mut Client> {

@@ -11,7 +11,7 @@ use crate::command::Command;
 use crate::scenario::Scenario;
 use crate::script::is_endless;
 use crate::step_scripts::SCRIPT_TIME_MAX;
-use crate::timeline::to_script;
+use crate::timeline::{WITHOUT_EDITOR, to_script};
 
 /// Stored attempts have it, so it must never change.
 const NOTE: &str = "lesson: catch up ";
@@ -63,7 +63,13 @@ impl CatchUp {
     }
 
     pub(crate) fn script(&self, step: usize) -> Option<String> {
-        Some(format!("unset KUBE_EDITOR; export EDITOR=true\n{}", self.scripts.get(step)?))
+        Some(format!("{WITHOUT_EDITOR}\n{}", self.scripts.get(step)?))
+    }
+
+    /// The solution of a step as one command.
+    pub(crate) fn commands(&self, step: usize) -> Vec<String> {
+        let script = self.scripts.get(step).map(|script| script.trim());
+        script.filter(|script| !script.is_empty()).map(str::to_owned).into_iter().collect()
     }
 
     #[must_use]
@@ -83,7 +89,8 @@ fn is_setting(entry: &str) -> bool {
 }
 
 /// The lesson itself waits for each goal, and nobody is there to answer or to interrupt a watch.
-fn is_needed(entry: &str) -> bool {
+#[must_use]
+pub fn is_needed(entry: &str) -> bool {
     let is_word =
         matches!(entry.split_whitespace().next(), Some("answer" | "hint" | "next" | "wait-goal"));
     let is_watch = matches!(Command::parse(entry), Ok(Command::Kubectl(line)) if is_endless(&line));

@@ -7,8 +7,10 @@ use crate::load_failure::LoadFailure;
 use crate::origins::{Origins, items, pointer_step, set_ups};
 
 /// The fields that an entry of a timeline and a part of a goal have for a failure.
-const FIELDS: [&str; 10] =
-    ["break", "target", "for", "expect", "count", "delay", "every", "times", "addNodes", "check"];
+const FIELDS: [&str; 12] = [
+    "break", "target", "for", "expect", "count", "delay", "every", "times", "addNodes", "check",
+    "predict", "goal",
+];
 /// With one of these, an author or a program leaves such a field out on purpose.
 const NULLS: [&str; 4] = ["null", "Null", "NULL", "~"];
 

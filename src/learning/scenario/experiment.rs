@@ -33,7 +33,7 @@ pub(crate) const LESSON_FIELDS: [&str; 5] = ["steps", "pages", "solutions", "wro
 
 /// Begins the text of an experiment that contains the files which its author named.
 pub const COPIED_HEADING: &str = "\
-# The files that the experiment names have been copied into this one.
+# The files that the scenario names have been copied into this one.
 # A saved copy names those files instead, or has placeholders for values that may be private.
 ";
 
@@ -41,10 +41,10 @@ pub const COPIED_HEADING: &str = "\
 const STORY: [(&str, &str); 3] = [
     (
         "en",
-        "This is an experiment. Its failures are injected automatically, and its first view lists them.",
+        "The failures of this scenario are injected automatically, and its first view lists them.",
     ),
-    ("zh-Hant", "這是一個實驗。故障會自行發生，第一個檢視會列出它們。"),
-    ("zh-Hans", "这是一个实验。故障会自行发生，第一个视图会列出它们。"),
+    ("zh-Hant", "這是一個情境。故障會自行發生，第一個檢視會列出它們。"),
+    ("zh-Hans", "这是一个场景。故障会自行发生，第一个视图会列出它们。"),
 ];
 
 /// The same for `podlab lab PATH`.
@@ -60,7 +60,7 @@ const OWN_LAB_STORY: [(&str, &str); 3] = [
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Defaults {
     waits_for_pods: bool,
-    has_visitors: bool,
+    pub(crate) has_visitors: bool,
     /// Whether the file leaves the machines to podlab.
     pub(crate) chooses_cluster: bool,
 }
@@ -93,7 +93,7 @@ pub fn is_experiment(scenario: &Scenario) -> bool {
 /// last entry and repair. `elapsed` counts from the arrival.
 #[must_use]
 pub fn is_watched(lesson: &Lesson, elapsed: SimDuration) -> bool {
-    if !is_experiment(lesson.scenario()) {
+    if !is_experiment(lesson.scenario()) || Schedule::of(lesson).is_frozen() {
         return false;
     }
 

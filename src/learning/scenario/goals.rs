@@ -40,7 +40,7 @@ impl Goals {
     pub(crate) fn compile(spec: &ScenarioSpec) -> Self {
         let mut goals = Self::default();
         for (index, step) in spec.steps.iter().enumerate() {
-            let at = format!("/spec/steps/{index}");
+            let at = spec.step_pointer(index);
             let mut compiled = StepGoals::default();
             if let Some(goal) = &step.goal {
                 // With `parts`, each is compiled alone, so that an error has its place in the file.

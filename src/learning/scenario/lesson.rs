@@ -1,6 +1,7 @@
 //! The progress of a learner in a scenario. Observing the cluster never changes it; the inputs of
 //! the timeline and the replies to words are returned to the caller.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use podlab_cluster::{Cluster, Input};
@@ -20,6 +21,7 @@ use super::setback::Deletions;
 use super::step_progress::{Answer, GoalState, Miss, StepProgress};
 use super::step_scripts::StepScripts;
 use super::teaching;
+use super::timed_steps::{Pacing, TimedSteps};
 use super::tries::Tries;
 use super::waiver::Waiver;
 use super::words::Words;
@@ -46,6 +48,7 @@ pub struct Lesson {
     pub(super) skipped: Vec<usize>,
     pub(super) wrong: Vec<WrongAnswerState>,
     pub(super) schedule: Schedule,
+    pub(super) timed: TimedSteps,
     pub(super) scripts: StepScripts,
     pub(super) words: Words,
     pub(super) tries: Tries,
@@ -77,6 +80,7 @@ impl Lesson {
             skipped: Vec::new(),
             wrong,
             schedule: Schedule::new(&scenario),
+            timed: TimedSteps::default(),
             scripts: StepScripts::default(),
             words: Words::default(),
             tries: Tries::new(cluster),
@@ -92,6 +96,7 @@ impl Lesson {
 
         match lesson.assessment() {
             Some(assessment) => lesson.begin_tasks(assessment),
+            None if lesson.is_timed() => lesson.begin_timeline(cluster.now()),
             None => lesson.begin_step(cluster.now()),
         }
         lesson
@@ -139,7 +144,9 @@ impl Lesson {
     fn unanswered(&self, step: usize) -> Option<&Predict> {
         // The questions of an exam are answered in any order, and more than once.
         let question = self.scenario.spec().steps.get(step)?.predict.as_ref();
-        question.filter(|_| self.steps[step].answer.is_none() && self.assessment().is_none())
+        let is_asked =
+            if self.is_timed() { self.is_asking(step) } else { self.assessment().is_none() };
+        question.filter(|_| self.steps[step].answer.is_none() && is_asked)
     }
 
     /// The step on the learner's screen. It stays behind [`Lesson::current`] until its question is
@@ -151,14 +158,18 @@ impl Lesson {
     }
 
     /// Keeps the present step on the screen when its goal is reached, until the learner
-    /// [continues](LessonAction::Continue).
+    /// [continues](LessonAction::Continue). A timeline waits before each of its steps from now on.
     pub fn stay(&mut self) {
-        self.stays = true;
+        if self.is_timed() {
+            self.set_pacing(Pacing::Guided);
+        } else {
+            self.stays = true;
+        }
     }
 
     #[must_use]
     pub fn stays(&self) -> bool {
-        self.stays
+        self.stays || self.pacing() == Pacing::Guided
     }
 
     /// Whether the goal of the shown step is reached already.
@@ -193,17 +204,19 @@ impl Lesson {
     #[must_use]
     pub fn next_action(&self) -> Option<LessonAction> {
         match self.shown_question() {
+            _ if self.is_timed() => self.is_waiting().then_some(LessonAction::Continue),
             Some(_) => None,
             None if self.is_behind() => Some(LessonAction::Continue),
             None => self.awaits_reading().then_some(LessonAction::Advance),
         }
     }
 
-    /// Whether this is a cluster to play with: one text, no goal and no end. So is that of a finished
-    /// lesson, once the learner has opened it in the dashboard.
+    /// Whether this is a cluster to play with, and no lesson: it has a timeline at most. So is that of
+    /// a finished lesson, once the learner has opened it in the dashboard.
     #[must_use]
     pub fn is_sandbox(&self) -> bool {
         self.explored_at.is_some()
+            || self.is_timed()
             || self.scenario.is_free_play()
                 && self.steps.len() == 1
                 && self.goals().next().is_none()
@@ -218,7 +231,9 @@ impl Lesson {
 
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        self.current >= self.steps.len() && self.skipped_count() == 0
+        // The last step of a timeline is done as soon as it has begun.
+        let done = if self.is_timed() { self.shown } else { self.current };
+        done >= self.steps.len() && self.skipped_count() == 0
     }
 
     #[must_use]
@@ -243,6 +258,9 @@ impl Lesson {
 
     #[must_use]
     pub fn hints_left(&self) -> usize {
+        if self.is_timed() && self.awaited_goal().is_none() {
+            return 0;
+        }
         let taken = self.steps.get(self.current).map_or(0, |state| state.hints.len());
         self.step().map_or(0, |step| step.hints.len() - taken)
     }
@@ -280,10 +298,10 @@ impl Lesson {
         let hand_in = self.evaluate_hosts(cluster.now());
         if let Some(assessment) = self.assessment() {
             self.check_tasks(assessment, cluster);
-        } else {
+        } else if !self.is_timed() {
             self.follow_step_script(cluster);
             self.watch_deletions(cluster);
-            self.check_always(cluster);
+            self.check_always(self.current..self.steps.len(), cluster);
             // One observation may complete several steps whose goals hold already.
             while !self.is_goal_held_back() && self.check_goal(cluster) {}
             self.watch_unmet(self.current, cluster);
@@ -294,7 +312,10 @@ impl Lesson {
         }
 
         let elapsed = cluster.now().since(self.arrived_at);
-        self.follow_pauses(elapsed);
+        let halt =
+            if self.is_timed() { self.follow_timeline(cluster) } else { self.halt_after_step() };
+        self.schedule.set_halt(halt);
+        self.schedule.clock(elapsed);
         self.record_before_and_after(cluster);
         let mut inputs = self.schedule.due(elapsed, &self.scenario, cluster);
         self.tries.expect_from_timeline(&inputs);
@@ -314,7 +335,13 @@ impl Lesson {
     pub fn act(&mut self, act: LessonAction, now: SimTime) -> bool {
         let is_done = match act {
             LessonAction::AnswerLate(option) => return self.answer(self.shown, option),
+            LessonAction::Continue if self.is_timed() => return self.go_on(),
             LessonAction::Continue => return self.show_next(now),
+            LessonAction::ShowSolution => return self.show_solution(),
+            LessonAction::PlayThrough => {
+                self.set_pacing(Pacing::Unattended);
+                return true;
+            }
             LessonAction::Choose { step, option } => return self.choose(step, option),
             LessonAction::Flag(step) => return self.flag(step),
             LessonAction::Advance => self.advance(now),
@@ -347,6 +374,11 @@ impl Lesson {
     }
 
     fn advance(&mut self, now: SimTime) -> bool {
+        // A timeline has been watched to its end.
+        if self.is_timed() {
+            return self.current == self.steps.len() && !self.is_finished();
+        }
+
         let is_experiment = crate::experiment::is_stepless(&self.scenario) && self.step().is_some();
         if !self.awaits_reading() && !is_experiment || self.is_skipping() {
             return false;
@@ -363,6 +395,9 @@ impl Lesson {
 
         self.steps[step].answer = Some(Answer { option, is_right: option == predict.answer });
         self.has_just_answered = step == self.current;
+        if self.is_timed() {
+            self.go_on();
+        }
         true
     }
 
@@ -385,11 +420,12 @@ impl Lesson {
     }
 
     fn give_hint(&mut self, now: SimTime) -> bool {
-        let Some(state) = self.steps.get_mut(self.current) else { return false };
-        let number = state.hints.len();
-        let Some(hint) = self.scenario.spec().steps[self.current].hints.get(number) else {
+        if self.hints_left() == 0 {
             return false;
-        };
+        }
+        let state = &mut self.steps[self.current];
+        let number = state.hints.len();
+        let hint = &self.scenario.spec().steps[self.current].hints[number];
 
         // The condition is not evaluated here: `observe` has done that, and has the cluster.
         let holds = state.hint_conditions.get(number).is_some_and(|when| {
@@ -402,7 +438,7 @@ impl Lesson {
         true
     }
 
-    fn begin_step(&mut self, now: SimTime) {
+    pub(super) fn begin_step(&mut self, now: SimTime) {
         self.observed.step_began_at = now;
         self.tries.forget();
         if let Some(state) = self.steps.get_mut(self.current) {
@@ -422,6 +458,10 @@ impl Lesson {
     }
 
     pub(super) fn complete_step(&mut self, now: SimTime) {
+        if self.is_timed() {
+            return self.complete_timed_step(now);
+        }
+
         // The screen stays on a step whose question is open or whose explanation is being read.
         let is_reading = std::mem::take(&mut self.has_just_answered) || self.question().is_some();
         let stays = std::mem::take(&mut self.stays);
@@ -441,10 +481,10 @@ impl Lesson {
         self.begin_step(now);
     }
 
-    /// Checks the `always` expressions of the present and later steps.
-    fn check_always(&mut self, cluster: &Cluster) {
-        for (step, state) in self.steps.iter_mut().enumerate().skip(self.current) {
-            // A later step can be lost before it begins: `always` counts from the arrival.
+    /// In a lesson, a later step can be lost before it begins: `always` counts from the arrival.
+    pub(super) fn check_always(&mut self, steps: Range<usize>, cluster: &Cluster) {
+        for step in steps {
+            let state = &mut self.steps[step];
             let Some(always) = &mut state.always else { continue };
             let is_lost = matches!(state.goal, GoalState::Missed { .. });
             let why = match always.evaluate(cluster, &self.observed, self.arrived_at) {
@@ -461,7 +501,7 @@ impl Lesson {
     }
 
     /// Checks the goal of the present step; returns whether the step is done.
-    fn check_goal(&mut self, cluster: &Cluster) -> bool {
+    pub(super) fn check_goal(&mut self, cluster: &Cluster) -> bool {
         let now = cluster.now();
         let Some(state) = self.steps.get_mut(self.current) else { return false };
         let Some(goal) =
@@ -507,7 +547,7 @@ impl Lesson {
         is_done
     }
 
-    fn evaluate_hint_conditions(&mut self, cluster: &Cluster) {
+    pub(super) fn evaluate_hint_conditions(&mut self, cluster: &Cluster) {
         let Some(state) = self.steps.get_mut(self.current) else { return };
         for when in state.hint_conditions.iter_mut().flatten() {
             when.evaluate(cluster, &self.observed, self.arrived_at);

@@ -14,8 +14,13 @@ pub enum LessonAction {
     /// Answers the question of the shown step, whose goal is reached
     /// already.
     AnswerLate(usize),
-    /// Leaves the shown step, whose goal is reached already.
+    /// Leaves the shown step, whose goal is reached already. In a timeline, it also runs the step
+    /// that waits, and skips its question.
     Continue,
+    /// Shows the solution of the goal that the timeline waits for.
+    ShowSolution,
+    /// Lets the timeline run to its end by itself, with the solutions of its goals.
+    PlayThrough,
     /// Ends an assessment before its time is up.
     HandIn,
     /// Answers a question of an exam, in place of an earlier answer. Both count from 0.
@@ -40,6 +45,8 @@ impl LessonAction {
             Self::Hint => "lesson: hint".to_owned(),
             Self::AnswerLate(option) => format!("lesson: late answer {option}"),
             Self::Continue => "lesson: continue".to_owned(),
+            Self::ShowSolution => "lesson: show solution".to_owned(),
+            Self::PlayThrough => "lesson: play through".to_owned(),
             Self::Choose { step, option } => format!("lesson: choose {step} {option}"),
             Self::Flag(step) => format!("lesson: flag {step}"),
         })
@@ -54,6 +61,8 @@ impl LessonAction {
             "hand in" => Some(Self::HandIn),
             "hint" => Some(Self::Hint),
             "continue" => Some(Self::Continue),
+            "show solution" => Some(Self::ShowSolution),
+            "play through" => Some(Self::PlayThrough),
             other if let Some(option) = other.strip_prefix("late answer ") => {
                 option.parse().ok().map(Self::AnswerLate)
             }

@@ -10,9 +10,9 @@
 //! Reading order: [`format`](mod@format), `scoring`, [`staging`], [`teaching`], [`notes`], [`text`], [`load`](mod@load) with `load_failure`, [`stored`] and
 //! `borrowed_image`, [`bundle`](mod@bundle) with [`folder`] and `origins`, [`scenario`] with `prelude`, [`goal`],
 //! [`goals`], [`lesson`] with [`step_progress`], `unmet`, `tries`, `mistakes`, [`waiver`], [`lesson_action`], [`words`] and
-//! [`timeline`] with [`schedule`], [`experiment`] with [`assumptions`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
+//! [`timeline`] with [`schedule`] and [`timed_steps`], [`experiment`] with [`assumptions`] and [`failure`], [`board`], [`step_scripts`] with [`catch_up`],
 //! [`assessment`] with [`host`] and [`class_exam`], [`lint`](mod@lint) with `recovery`, [`command`], [`script`], [`run`], [`test`](mod@test),
-//! [`mutation`], [`reference`](mod@reference), [`schema`](mod@schema), [`course`], [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
+//! [`mutation`], [`lazy_answers`], [`reference`](mod@reference), [`schema`](mod@schema), [`course`], [`catalog`], [`incident`], [`glossary`], [`pages`], [`killercoda`].
 
 pub mod assessment;
 pub mod assumptions;
@@ -44,6 +44,7 @@ pub mod host;
 pub mod incident;
 pub mod killercoda;
 mod language_tag;
+pub mod lazy_answers;
 pub mod learning_path;
 pub mod lesson;
 pub mod lesson_action;
@@ -89,6 +90,7 @@ mod story_images;
 pub mod teaching;
 pub mod test;
 pub mod text;
+pub mod timed_steps;
 pub mod timeline;
 mod timeline_rules;
 mod tries;
@@ -114,7 +116,7 @@ pub use schema::schema;
 pub use scoring::{Loss, MissedPart, missed_parts};
 pub use script::ScriptReader;
 pub use size::Size;
-pub use step_progress::{Answer, GoalState, Miss, Mistake, StepProgress};
+pub use step_progress::{Answer, GoalState, Miss, Mistake, SolutionState, StepProgress};
 pub use test::{Check, Report, test};
 pub use text::{Language, Text};
 pub use tries::{HintAge, file_changes};

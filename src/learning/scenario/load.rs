@@ -406,6 +406,7 @@ fn complete(name: &str, spec: &mut ScenarioSpec, document: &Value) -> Result<(),
 
     errata::apply(name, spec);
     board::complete(spec)?;
+    format::steps_from_timeline(spec);
     format::resolve_answers(spec)?;
     format::complete_steps(spec)?;
     format::number_answer_commands(spec);

@@ -1,34 +1,18 @@
-//! `say` on the entries of a timeline: a scenario that explains itself.
+//! The texts of a scenario that explains itself, as paragraphs, and the lines of its file.
 
+use podlab_engine::Sort;
 use std::ops::Range;
 
 use crate::markdown::{Document, Kind, Node};
 use crate::scenario::Scenario;
-use crate::text::Language;
 
-const FIELD: &str = "say";
 /// More would not fit below the results on a small screen.
 const TAKEAWAYS_MAX: usize = 3;
 
-fn markdown_of(scenario: &Scenario, entry: usize, language: Language) -> Option<&str> {
-    let written = scenario.spec().timeline.get(entry).map(|entry| entry.say.get(language));
-    written.filter(|text| !text.is_empty())
-}
-
+/// Markdown as one paragraph, with its code in backticks.
 #[must_use]
-pub fn has_text(scenario: &Scenario, entry: usize) -> bool {
-    markdown_of(scenario, entry, Language::English).is_some()
-}
-
-/// What the entry with this index says, as one paragraph with its code in backticks.
-#[must_use]
-pub fn of_entry(scenario: &Scenario, entry: usize, language: Language) -> Option<String> {
-    markdown_of(scenario, entry, language).map(|text| paragraph(&Document::parse(text).nodes))
-}
-
-#[must_use]
-pub fn is_narrated(scenario: &Scenario) -> bool {
-    (0..scenario.spec().timeline.len()).any(|entry| has_text(scenario, entry))
+pub fn in_one_paragraph(markdown: &str) -> String {
+    paragraph(&Document::parse(markdown).nodes)
 }
 
 /// The first items of the debrief's list, or else its first paragraphs.
@@ -82,37 +66,45 @@ pub struct SourceFile<'a> {
     pub text: &'a str,
 }
 
-/// An entry as its author has written it.
-pub struct EntrySource {
-    /// The indices of its lines.
-    pub lines: Range<usize>,
-    /// Its YAML in one line, without `say` and without comments.
-    pub excerpt: String,
+/// The indices of the lines of the value at a JSON pointer. `None` if the file does not have it.
+#[must_use]
+pub fn lines_of(scenario: &Scenario, pointer: &str) -> Option<Range<usize>> {
+    let origin = &scenario.origins.lesson;
+    let bytes = bytes_of(scenario, pointer)?;
+    let first = origin.text.get(..bytes.start)?.matches('\n').count();
+    Some(first..first + origin.text[bytes].lines().count().max(1))
 }
 
-/// `None` if the file takes its timeline from elsewhere.
-#[must_use]
-pub fn source_of(scenario: &Scenario, entry: usize) -> Option<EntrySource> {
+fn bytes_of(scenario: &Scenario, pointer: &str) -> Option<Range<usize>> {
     let origin = &scenario.origins.lesson;
-    let pointer = format!("/spec/timeline/{entry}");
-    let span = origin.spans.find(&pointer)?.value;
-    let (start, end) = (span.start.offset, span.end.offset);
-
-    let say = origin.spans.find(&format!("{pointer}/{FIELD}"));
-    let say = say.and_then(|say| Some(say.key?.start.offset..say.value.end.offset));
-    let say = say.filter(|say| start <= say.start && say.end <= end).unwrap_or(end..end);
-    let before = origin.text.get(start..say.start)?;
-    let after = origin.text.get(say.end..end)?;
-    let after = after.trim_prefix(',');
-    let lines = before.lines().chain(after.lines()).map(str::trim);
-    let lines = lines.filter(|line| !matches!(*line, "" | "-") && !line.starts_with('#'));
+    let span = origin.spans.find(pointer)?.value;
 
     // The span of a block reaches to the next entry, and so includes that one's comments.
-    let mut own = Vec::from_iter(origin.text.get(start..end)?.lines().map(str::trim));
-    while own.pop_if(|line| matches!(*line, "" | "-") || line.starts_with('#')).is_some() {}
-    let first = origin.text.get(..start)?.matches('\n').count();
-    Some(EntrySource {
-        lines: first..first + own.len().max(1),
-        excerpt: Vec::from_iter(lines).join("  ").replace(",  }", "}").replace(",  ", ", "),
-    })
+    let mut text = origin.text.get(span.bytes())?.trim_end();
+    while let Some((rest, last)) = text.rsplit_once('\n')
+        && (last.trim() == "-" || last.trim().starts_with('#'))
+    {
+        text = rest.trim_end();
+    }
+    Some(span.start.offset..span.start.offset + text.len())
+}
+
+/// The text of the file with `mask` in place of the values at these pointers. Every line stays where
+/// it is.
+#[must_use]
+pub fn masked(scenario: &Scenario, pointers: &[String], mask: &str) -> String {
+    let mut text = scenario.origins.lesson.text.to_string();
+    let mut places = Vec::from_iter(pointers.iter().filter_map(|at| bytes_of(scenario, at)));
+    places.stable_sort_by_key(|bytes| bytes.start);
+
+    // From the end, so that the other places stay valid. An alias has the place of its anchor.
+    let mut end = text.len();
+    for bytes in places.into_iter().rev() {
+        if bytes.end <= end {
+            let line_ends = "\n".repeat(text[bytes.clone()].matches('\n').count());
+            end = bytes.start;
+            text.replace_range(bytes, &format!("{mask}{line_ends}"));
+        }
+    }
+    text
 }

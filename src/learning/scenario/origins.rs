@@ -191,3 +191,8 @@ pub(crate) fn items(document: &Value, list: &str) -> Vec<String> {
     let length = document.pointer(list).and_then(Value::as_array).map_or(0, Vec::len);
     (0..length).map(|index| format!("{list}/{index}")).collect()
 }
+
+/// The pointers of all that may be a step: those of a lesson, and the entries of the timeline.
+pub(crate) fn steps(document: &Value) -> Vec<String> {
+    [items(document, "/spec/steps"), items(document, "/spec/timeline")].concat()
+}

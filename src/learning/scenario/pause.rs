@@ -1,5 +1,6 @@
 //! `afterStep`: a timeline that waits for the learner, so that nobody misses a failure while reading.
 
+use crate::schedule::{Halt, HaltedClock};
 use podlab_engine::SimDuration;
 
 use crate::lesson::Lesson;
@@ -18,11 +19,14 @@ pub fn is_event_shown(lesson: &Lesson) -> bool {
 }
 
 impl Lesson {
-    pub(crate) fn follow_pauses(&mut self, since_arrival: SimDuration) {
-        while self.schedule.awaited_step().is_some_and(|step| self.has_released(step)) {
-            self.schedule.release();
-        }
-        self.schedule.pause_if_held(since_arrival);
+    /// The clock stops at the cue before the first one whose step has not released it.
+    pub(crate) fn halt_after_step(&self) -> Option<Halt> {
+        let cues = self.schedule.cues();
+        let is_held =
+            |cue: &usize| cues[*cue].after_step.is_some_and(|step| !self.has_released(step));
+        let held = (self.schedule.begun_count()..cues.len()).find(is_held)?;
+        let stop = cues[..held].last().map_or(SimDuration::ZERO, |cue| cue.at);
+        Some(Halt { cues: held, clock: HaltedClock::Paused(stop) })
     }
 
     fn has_released(&self, step: usize) -> bool {

@@ -255,7 +255,7 @@ impl Scenario {
     /// `FILE:LINE:COLUMN` of a step's goal, or of one of its parts.
     pub(super) fn goal_place(&self, step: usize, part: Option<usize>) -> String {
         let part = part.map_or_else(String::new, |part| format!("/parts/{part}"));
-        self.place(&format!("/spec/steps/{step}/goal{part}/expr"))
+        self.place(&format!("{}/goal{part}/expr", self.spec().step_pointer(step)))
     }
 
     /// The value of a label: `track`, `level`.

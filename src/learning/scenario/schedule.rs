@@ -7,14 +7,14 @@ use podlab_cluster::{Cluster, Fault, Input};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 
 use crate::experiment::{has_results, is_experiment};
-use crate::failure::{Break, Plan, PlanError, Script, TimedFailure};
+use crate::failure::{Break, Plan, PlanError, Progress, Script, TimedFailure};
 use crate::format::TimelineEntry;
 use crate::format::{Check, Duration, Expectation};
 use crate::lesson::Lesson;
 use crate::player::Player;
 use crate::scenario::Scenario;
 pub use crate::timeline::CommandResult;
-use crate::timeline::{TimelineWatch, inputs_of};
+use crate::timeline::{TimelineWatch, inputs_of, solution_input};
 use crate::{fault_syntax, new_nodes, pause};
 
 /// The lab fetches a fork within a second, and cues that close together are rare.
@@ -31,6 +31,11 @@ pub struct Cue {
     pub at: SimDuration,
     /// The index of the step that the timeline waits for before this cue.
     pub after_step: Option<usize>,
+    /// The index of the step that begins with this cue.
+    pub step: Option<usize>,
+    /// The index of the step whose goal this cue stands for. It has commands only if the solution is
+    /// played, and [`Schedule::solution`] knows them.
+    pub goal: Option<usize>,
     pub deed: Deed,
     pub expect: Option<Expectation>,
     /// Its fault, its manifests and its lines, each as a command.
@@ -59,14 +64,33 @@ pub struct Schedule {
     begun: Vec<Begun>,
     /// When each of those was due.
     begun_at: Vec<SimDuration>,
-    /// The first cue whose step has not released it yet.
-    held: Option<usize>,
+    /// What keeps the remaining cues from beginning.
+    halt: Option<Halt>,
+    /// The commands that are played for a goal, by the index of its cue.
+    solutions: SortedMap<usize, Arc<[String]>>,
     /// For how long the timeline has paused so far.
     paused_for: SimDuration,
     /// By the index of the cue.
     mends: SortedMap<usize, Mend>,
     /// The states just before the latest cues began, oldest first. `None` if nobody needs them.
     forks: Option<Vec<Arc<Player>>>,
+}
+
+/// A place at which the timeline waits for the user.
+#[derive(Clone, Copy)]
+pub(crate) struct Halt {
+    /// So many cues may begin.
+    pub(crate) cues: usize,
+    pub(crate) clock: HaltedClock,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum HaltedClock {
+    Running,
+    /// It stops at this time of the file. Repairs that `for` asks for still come on time.
+    Paused(SimDuration),
+    /// So it does here, and those repairs wait too.
+    Frozen(SimDuration),
 }
 
 /// The fault with which `for` ends another.
@@ -82,6 +106,8 @@ enum Begun {
     Failure(TimedFailure),
     Impossible(PlanError),
     Inputs(TimelineWatch),
+    /// A goal that the user has reached without its solution.
+    Solved,
 }
 
 /// The cues of a scenario, in the order of their times.
@@ -95,20 +121,38 @@ pub fn cues(scenario: &Scenario) -> Vec<Cue> {
     for (index, entry) in later {
         let (every, times) = entry.every.zip(entry.times).unwrap_or((Duration::default(), 1));
         let mut batches = machines.get(&index).map(|all| all.chunks(all.len() / times as usize));
+        let step = scenario.spec().step_of_entry(index);
+        let goal = step.filter(|step| scenario.spec().steps[*step].goal.is_some());
+        let blank = Cue {
+            entry: index,
+            slot: index,
+            step,
+            ..Cue::of_user(entry.at.span.0, Deed::Change(Vec::new()))
+        };
+        if goal.is_some() && !entry.has_deed() {
+            cues.push(Cue { goal, expect: entry.expect.clone(), ..blank });
+            continue;
+        }
+
+        let first = cues.len();
         for (turn, slot) in (0..u64::from(times)).zip([index].into_iter().chain(&mut slots)) {
             cues.push(Cue {
-                entry: index,
                 slot,
                 at: entry.at.span.0 + every.0 * turn,
                 after_step: pause::step_of_entry(scenario, index),
+                step: step.filter(|_| turn == 0),
                 deed: match batches.as_mut().and_then(Iterator::next) {
                     Some(batch) => Deed::AddNodes(batch.iter().map(|it| it.name.clone()).collect()),
                     None => Deed::of(entry, index, scenario),
                 },
                 commands: commands_of(entry),
-                expect: entry.expect,
-                plan: None,
+                expect: entry.expect.clone(),
+                ..blank.clone()
             });
+        }
+        if goal.is_some() {
+            let slot = slots.next().expect("the numbers do not end");
+            cues.insert(first + 1, Cue { slot, step: None, goal, ..blank });
         }
     }
 
@@ -130,14 +174,9 @@ impl Cue {
             cluster.workstation().script(Script::number_in_timeline(*slot)).is_none()
         };
         Self {
-            entry: 0,
             slot: (0..usize::MAX).find(is_free).expect("a cluster has few scripts"),
-            at: SimDuration::ZERO,
-            after_step: None,
-            deed: Deed::Break(wanted),
             expect,
-            commands: Vec::new(),
-            plan: None,
+            ..Self::of_user(SimDuration::ZERO, Deed::Break(wanted))
         }
     }
 
@@ -145,7 +184,18 @@ impl Cue {
     #[must_use]
     pub fn of_user(at: SimDuration, deed: Deed) -> Self {
         let commands = Vec::new();
-        Self { entry: 0, slot: 0, at, after_step: None, deed, expect: None, commands, plan: None }
+        Self {
+            entry: 0,
+            slot: 0,
+            at,
+            after_step: None,
+            step: None,
+            goal: None,
+            deed,
+            expect: None,
+            commands,
+            plan: None,
+        }
     }
 
     /// Like [`Self::of_failure`], for a failure that is already planned. It is repaired after `lasts`.
@@ -213,12 +263,7 @@ fn commands_of(entry: &TimelineEntry) -> Vec<String> {
 
 impl Schedule {
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        let schedule = Self::with_cues(cues(scenario));
-        Self {
-            forks: has_results(scenario).then(Vec::new),
-            held: schedule.next_pause(0),
-            ..schedule
-        }
+        Self { forks: has_results(scenario).then(Vec::new), ..Self::with_cues(cues(scenario)) }
     }
 
     pub(crate) fn with_cues(cues: Vec<Cue>) -> Self {
@@ -226,7 +271,8 @@ impl Schedule {
             cues: cues.into(),
             begun: Vec::new(),
             begun_at: Vec::new(),
-            held: None,
+            halt: None,
+            solutions: SortedMap::new(),
             paused_for: SimDuration::ZERO,
             mends: SortedMap::new(),
             forks: Some(Vec::new()),
@@ -235,8 +281,7 @@ impl Schedule {
 
     /// A copy that begins no cue from this one on.
     pub(crate) fn until_cue(&self, cue: usize) -> Self {
-        let held = self.held.filter(|held| *held < cue);
-        Self { cues: self.cues[..cue].into(), held, forks: None, ..self.clone() }
+        Self { cues: self.cues[..cue].into(), forks: None, ..self.clone() }
     }
 
     /// Plays on from the instant at which this cue began, without it and without all later ones.
@@ -244,7 +289,9 @@ impl Schedule {
     #[must_use]
     pub fn fork_without(&self, cue: usize) -> Option<Player> {
         let fork = self.forks.iter().flatten().rfind(|fork| fork.schedule.begun_count() <= cue)?;
-        let mut player = Player { schedule: fork.schedule.until_cue(cue), ..Player::clone(fork) };
+        // Nobody is there to wait for.
+        let schedule = Self { halt: None, ..fork.schedule.until_cue(cue) };
+        let mut player = Player { schedule, ..Player::clone(fork) };
         player.submit_due_inputs();
         Some(player)
     }
@@ -281,7 +328,7 @@ impl Schedule {
 
     fn count_due(&self, since_arrival: SimDuration) -> usize {
         let due = self.cues.partition_point(|cue| cue.at + self.paused_for <= since_arrival);
-        self.held.map_or(due, |held| due.min(held))
+        self.halt.map_or(due, |halt| due.min(halt.cues))
     }
 
     /// When a cue was or will be due, counted from the arrival. While the timeline pauses, the times
@@ -296,26 +343,68 @@ impl Schedule {
         self.paused_for
     }
 
-    /// The step that the first held cue waits for.
+    /// Whether its clock stands still until the user goes on or reaches a goal.
     #[must_use]
-    pub(crate) fn awaited_step(&self) -> Option<usize> {
-        self.cues.get(self.held?)?.after_step
+    pub fn is_frozen(&self) -> bool {
+        self.halt.is_some_and(|halt| matches!(halt.clock, HaltedClock::Frozen(_)))
     }
 
-    fn next_pause(&self, from: usize) -> Option<usize> {
-        (from..self.cues.len()).find(|cue| self.cues[*cue].after_step.is_some())
+    /// The time of the file that has been reached this long after the arrival.
+    pub(crate) fn clock(&mut self, since_arrival: SimDuration) -> SimDuration {
+        let clock = since_arrival.saturating_sub(self.paused_for);
+        let (stop, repairs_wait) = match self.halt.map(|halt| halt.clock) {
+            Some(HaltedClock::Paused(stop)) => (stop, false),
+            Some(HaltedClock::Frozen(stop)) => (stop, true),
+            Some(HaltedClock::Running) | None => return clock,
+        };
+
+        let waited = clock.saturating_sub(stop);
+        self.paused_for += waited;
+        if repairs_wait {
+            for begun in &mut self.begun {
+                if let Begun::Failure(failure) = begun {
+                    failure.postpone_repair(waited);
+                }
+            }
+            for mend in self.mends.values_mut().filter(|mend| !mend.is_done) {
+                mend.at += waited;
+            }
+        }
+        clock.min(stop)
     }
 
-    /// Lets the first held cue happen.
-    pub(crate) fn release(&mut self) {
-        self.held = self.held.and_then(|held| self.next_pause(held + 1));
+    pub(crate) fn set_halt(&mut self, halt: Option<Halt>) {
+        self.halt = halt;
     }
 
-    /// Stops the timeline's clock at the cue before the first held one.
-    pub(crate) fn pause_if_held(&mut self, since_arrival: SimDuration) {
-        let Some(held) = self.held else { return };
-        let stops_at = self.cues[..held].last().map_or(SimDuration::ZERO, |cue| cue.at);
-        self.paused_for = self.paused_for.max(since_arrival.saturating_sub(stops_at));
+    /// The cue of a goal runs these commands when it begins.
+    pub(crate) fn play_solution(&mut self, cue: usize, commands: Vec<String>) {
+        self.solutions.insert(cue, commands.into());
+    }
+
+    /// The commands that were played for the cue of a goal.
+    #[must_use]
+    pub fn solution(&self, cue: usize) -> Option<&[String]> {
+        self.solutions.get(&cue).map(|commands| &**commands)
+    }
+
+    /// Whether the cue is a goal that the user has reached without its solution.
+    #[must_use]
+    pub fn is_solved_by_user(&self, cue: usize) -> bool {
+        matches!(self.begun.get(cue), Some(Begun::Solved))
+    }
+
+    /// Whether the cue's failure has not been injected yet, or its commands have only just started.
+    pub(crate) fn is_starting(&self, cue: usize, has_just_begun: bool, cluster: &Cluster) -> bool {
+        match self.begun.get(cue) {
+            None => true,
+            Some(Begun::Failure(failure)) => match Progress::of(cluster, failure.script) {
+                Progress::Preparing => true,
+                Progress::Running => has_just_begun,
+                Progress::Done | Progress::CheckFailed(_) | Progress::Refused(_) => false,
+            },
+            Some(_) => has_just_begun && self.is_running(cue, cluster),
+        }
     }
 
     /// The inputs that have become due up to this long after the arrival.
@@ -325,6 +414,7 @@ impl Schedule {
         scenario: &Arc<Scenario>,
         cluster: &Cluster,
     ) -> Vec<Input> {
+        self.clock(since_arrival);
         if self.count_due(since_arrival) > self.begun.len() {
             self.keep_fork(since_arrival, scenario, cluster);
         }
@@ -343,6 +433,15 @@ impl Schedule {
             let cue = &self.cues[index];
             self.begun_at.push(cue.at + self.paused_for);
             self.begun.push(match &cue.deed {
+                _ if cue.goal.is_some() => match self.solutions.get(&index) {
+                    Some(commands) => {
+                        let own = [solution_input(commands, cue.slot as u64, scenario)];
+                        let watch = TimelineWatch::of(&own, cluster);
+                        inputs.extend(own);
+                        Begun::Inputs(watch)
+                    }
+                    None => Begun::Solved,
+                },
                 Deed::Break(wanted) => {
                     let begun = match &cue.plan {
                         Some(plan) => {
@@ -407,7 +506,7 @@ impl Schedule {
         match self.begun.get(cue)? {
             Begun::Impossible(error) => Some(error.to_string()),
             Begun::Inputs(watch) => watch.mishaps(cluster).into_iter().next().map(|it| it.error),
-            Begun::Failure(_) => None,
+            Begun::Failure(_) | Begun::Solved => None,
         }
     }
 
@@ -417,7 +516,7 @@ impl Schedule {
         let Some(Begun::Inputs(watch)) = self.begun.get(cue) else { return Vec::new() };
         let Cue { deed, commands, .. } = &self.cues[cue];
 
-        let mut results = watch.results(commands, cluster);
+        let mut results = watch.results(self.solution(cue).unwrap_or(commands), cluster);
         // A fault that does harm is the entry itself, unless the word `fault` has failed.
         if matches!(deed, Deed::Fault(_))
             && results.first().is_some_and(|it| it.exit_code.is_none_or(|code| code == 0))

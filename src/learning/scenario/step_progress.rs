@@ -16,6 +16,7 @@ pub struct StepProgress {
     pub answer: Option<Answer>,
     /// The hints that were taken.
     pub hints: Vec<Text>,
+    pub solution: SolutionState,
     /// Whether the learner has marked this task of an exam, to come back to it.
     pub is_flagged: bool,
     /// Whether the learner has asked *why* while its goal was open.
@@ -37,6 +38,18 @@ pub struct Answer {
     /// From 0.
     pub option: usize,
     pub is_right: bool,
+}
+
+/// What has become of the solution of a timeline's goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SolutionState {
+    Hidden,
+    Shown,
+    Running,
+    /// The goal was reached after it had been shown or played.
+    Worked,
+    /// It was played, and the goal was not reached.
+    Failed,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,6 +94,7 @@ impl StepProgress {
             goal: GoalState::Ahead,
             answer: None,
             hints: Vec::new(),
+            solution: SolutionState::Hidden,
             is_flagged: false,
             has_asked_why: false,
             mismatches: None,

@@ -94,6 +94,10 @@ pub fn troubles(lesson: &Lesson) -> &[String] {
 }
 
 impl StepScripts {
+    pub(crate) fn catch_up(&self) -> &CatchUp {
+        &self.catch_up
+    }
+
     fn start(&mut self, job: Job, text: String, cluster: &Cluster) -> Input {
         let number = FIRST_SCRIPT + self.started;
         let first_failure = Script::next_number(cluster, Starter::Scenario);
@@ -162,11 +166,15 @@ fn prepares_shell(entry: &str) -> bool {
 
 impl Lesson {
     pub(crate) fn begin_catch_up(&mut self, catch_up: CatchUp) {
+        // A timeline goes on after its last step, so that can be skipped too.
+        let end = self.steps.len() + usize::from(self.is_timed());
         if CatchUp::is_possible_in(&self.scenario)
-            && (self.current + 1..self.steps.len()).contains(&catch_up.step())
+            && (self.current + 1..end).contains(&catch_up.step())
         {
             self.scripts.catch_up = Arc::new(catch_up);
-            self.shown = self.current;
+            if !self.is_timed() {
+                self.shown = self.current;
+            }
             self.waiver.grant();
         }
     }
@@ -229,7 +237,8 @@ impl Lesson {
 
     /// The script that is due, if one is.
     pub(crate) fn next_step_script(&mut self, cluster: &Cluster) -> Option<Input> {
-        if self.scripts.running.is_some() {
+        // The schedule plays the solutions of a timeline.
+        if self.scripts.running.is_some() || self.is_timed() {
             return None;
         }
 

@@ -88,6 +88,9 @@ impl<'l> Asked<'l> {
 /// Whether the right option of a step may be told, once the learner has chosen one.
 #[must_use]
 pub fn is_revealed(lesson: &Lesson, step: usize) -> bool {
+    if lesson.is_timed() {
+        return lesson.has_result(step);
+    }
     let spec = lesson.scenario().spec();
     let has_goal = spec.steps.get(step).is_some_and(|step| step.goal.is_some());
     !spec.is_prediction(step) || !has_goal || step < lesson.current() || lesson.is_lost()
@@ -97,7 +100,10 @@ pub fn is_revealed(lesson: &Lesson, step: usize) -> bool {
 /// story itself says to ask.
 #[must_use]
 pub fn counts_why(lesson: &Lesson) -> bool {
-    let is_in_story = lesson.assessment().is_none() && !lesson.is_behind();
+    let is_in_story = match lesson.is_timed() {
+        true => lesson.awaited_goal().is_some(),
+        false => lesson.assessment().is_none() && !lesson.is_behind(),
+    };
     let task = lesson.step().filter(|step| is_in_story && step.goal.is_some());
     let Some(story) = task.map(|step| step.say.get(Language::English)) else { return false };
 

@@ -92,7 +92,8 @@ fn test_one_paper(scenario: &Arc<Scenario>, seed: u64, explain: Explain<'_>) -> 
     add("lint".into(), check_lint(scenario));
 
     if is_stepless(scenario) {
-        let reason = "this is an experiment, whose results only `podlab test` can check";
+        let reason =
+            "this is a scenario with a timeline, whose results only `podlab test` can check";
         add("timeline".into(), Err(reason.to_owned()));
         return report;
     }

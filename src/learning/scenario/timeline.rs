@@ -20,6 +20,9 @@ const LINE_ENDS: &str = "podlab-line-ends:";
 /// It leaves `$?` as it is, and neither `set -e` nor `set -x` takes notice of it.
 const REPORT_END: &str = "{ podlab_report_end $? && :; } 2>/dev/null";
 
+/// Nobody is there to close an editor that a solution opens.
+pub(crate) const WITHOUT_EDITOR: &str = "unset KUBE_EDITOR; export EDITOR=true";
+
 /// One command of an entry, as far as it has run.
 #[derive(Clone, Debug)]
 pub struct CommandResult {
@@ -148,9 +151,25 @@ impl TimelineWatch {
     }
 }
 
+/// Each entry has its own thousand invocation numbers.
+fn first_invocation(entry: u64) -> u64 {
+    TIMELINE_INVOCATIONS + entry * 1_000
+}
+
+/// A script that reports the end of each of its lines. `opening` is its first line.
+fn reporting_script(opening: &str, entries: &[String], scenario: &Scenario) -> String {
+    let lines = to_lines(entries, scenario).join(&format!("\n{REPORT_END}\n"));
+    format!("{opening}; podlab_report_end() {{ echo {LINE_ENDS}$1; return $1; }}\n{lines}")
+}
+
+/// The commands of a solution run one after another, with the rights of the user.
+pub(crate) fn solution_input(commands: &[String], number: u64, scenario: &Scenario) -> Input {
+    let text = reporting_script(WITHOUT_EDITOR, commands, scenario);
+    Input::Script(ScriptInput { number: first_invocation(number), text, ..ScriptInput::default() })
+}
+
 pub(crate) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
-    // Each entry has its own thousand invocation numbers.
-    let first = TIMELINE_INVOCATIONS + number * 1_000;
+    let first = first_invocation(number);
     let applied =
         entry.apply.iter().map(|object| ("apply -f -".to_owned(), Some(yaml::write(object))));
     let lines = if is_script(entry) { &[] } else { &entry.run[..] };
@@ -165,10 +184,7 @@ pub(crate) fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario)
     if is_script(entry) {
         let text = if entry.run.len() > 1 && is_experiment(scenario) && !entry.at.is_before_arrival
         {
-            let lines = to_lines(&entry.run, scenario).join(&format!("\n{REPORT_END}\n"));
-            format!(
-                "{AS_ADMINISTRATOR}; podlab_report_end() {{ echo {LINE_ENDS}$1; return $1; }}\n{lines}"
-            )
+            reporting_script(AS_ADMINISTRATOR, &entry.run, scenario)
         } else {
             format!("{AS_ADMINISTRATOR}{}", to_script(&entry.run, scenario))
         };

@@ -63,11 +63,17 @@ pub(crate) fn timeline_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
 }
 
 fn expectation_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
-    let (message, hint) = if spec.expect? == Expectation::default() {
+    let expected = spec.expect.as_ref()?;
+    let (message, hint) = if *expected == Expectation::default() {
         ("this expects nothing", "for example: {requestsLost: 1%}")
+    } else if expected.error.is_some() {
+        (
+            "`error` is about one command, and not about the whole run",
+            "move it to the entry that runs the command",
+        )
     } else if spec.defaults.is_none() {
         (
-            "only an experiment without `steps` has expectations of its whole run",
+            "only a scenario without `steps` has expectations of its whole run",
             "check the impact in a goal, or remove `steps`",
         )
     } else {
@@ -86,8 +92,7 @@ fn workloads_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
     }
     Some(Flaw {
         pointer: "/spec/workloads".to_owned(),
-        message: "only an experiment without `steps` makes assumptions about its workloads"
-            .to_owned(),
+        message: "only a scenario without `steps` makes assumptions about its workloads".to_owned(),
         hint: Some("a lesson describes its programs under `images`".to_owned()),
     })
 }
@@ -99,11 +104,11 @@ fn duration_flaw(spec: &ScenarioSpec) -> Option<Flaw> {
 
     let (message, hint) = if has_task(spec) || spec.defaults.is_none() && last.is_none() {
         (
-            "only an experiment has a duration".to_owned(),
+            "only a scenario without `steps` has a duration".to_owned(),
             "a lesson says how long it takes in `minutes`",
         )
     } else if duration > LENGTH_MAX {
-        (format!("an experiment lasts at most {LENGTH_MAX}"), "divide it among several files")
+        (format!("a scenario lasts at most {LENGTH_MAX}"), "divide it among several files")
     } else {
         let last = last.filter(|last| duration < *last + AFTERMATH_MIN)?;
         (
@@ -131,7 +136,9 @@ fn flaw_in(
             .or_else(|| of_strength(entry, failure))
             .or_else(|| of_repeats(entry))
             .or_else(|| of_place(entry, place))
-            .or_else(|| of_narration(entry, place, spec))
+            .or_else(|| of_error(entry))
+            .or_else(|| of_step(entry, place, spec))
+            .or_else(|| of_goal(entry))
             .or_else(|| of_pause(entry, place, spec))?;
         Some(Flaw {
             pointer: format!("{list}/{index}/{field}"),
@@ -160,6 +167,11 @@ fn of_deed(entry: &TimelineEntry) -> Option<Misuse> {
         TimelineEntry { add_nodes: Some(_), .. } if has_deed => {
             misuse("addNodes", "an entry with `addNodes` does nothing else", apart)
         }
+        TimelineEntry { check: Some(_), goal: Some(_), .. } => misuse(
+            "check",
+            "this `check` is beside the `goal`, and so is made before the goal is reached",
+            "indent it below `goal`, or give it an entry of its own",
+        ),
         TimelineEntry { check: Some(_), .. }
             if has_deed || entry.add_nodes.is_some() || entry.expect.is_some() =>
         {
@@ -230,10 +242,10 @@ fn of_place(entry: &TimelineEntry, place: Place) -> Option<Misuse> {
     if entry.expect.is_some() || entry.check.is_some() {
         let field = if entry.check.is_some() { "check" } else { "expect" };
         if place != Place::Experiment {
-            let message = "only an experiment has expectations, and this is a lesson";
+            let message = "an entry has expectations only in a scenario without `steps`";
             return misuse(field, message, "check the impact in a goal, or remove `steps`");
         } else if entry.at.is_before_arrival {
-            return misuse(field, "nothing is measured before the experiment starts", later);
+            return misuse(field, "nothing is measured before the scenario starts", later);
         }
     }
 
@@ -251,17 +263,56 @@ fn of_place(entry: &TimelineEntry, place: Place) -> Option<Misuse> {
     )
 }
 
-fn of_narration(entry: &TimelineEntry, place: Place, spec: &ScenarioSpec) -> Option<Misuse> {
-    if entry.say.is_empty() {
-        None
-    } else if spec.defaults.is_none() || place != Place::Experiment {
-        let message = "an entry has `say` only in a scenario without `steps`";
-        misuse("say", message, "put the text into a step, and give the entry `afterStep`")
-    } else if entry.at.is_before_arrival {
-        let message = "an entry with a negative `at` happens before anybody can read its `say`";
-        misuse("say", message, "describe the initial state in `summary`")
+fn of_error(entry: &TimelineEntry) -> Option<Misuse> {
+    let expected = entry.expect.as_ref()?;
+    let example = "for example: expect: {error: disruption budget}";
+    if expected.error.as_ref()?.trim().is_empty() {
+        misuse("expect/error", "every error contains an empty text", example)
+    } else if expected.check_failed == Some(false) {
+        misuse("expect/error", "`error` contradicts `checkFailed: false`", example)
     } else {
         None
+    }
+}
+
+/// The fields that make an entry a step.
+fn of_step(entry: &TimelineEntry, place: Place, spec: &ScenarioSpec) -> Option<Misuse> {
+    let field = match entry {
+        TimelineEntry { goal: Some(_), .. } => "goal",
+        TimelineEntry { predict: Some(_), .. } => "predict",
+        _ if !entry.say.is_empty() => "say",
+        _ => return None,
+    };
+
+    if spec.defaults.is_none() || place != Place::Experiment {
+        let message = format!("an entry has `{field}` only in a scenario without `steps`");
+        misuse(field, &message, "move it into a step, and give the entry `afterStep`")
+    } else if entry.at.is_before_arrival {
+        let message =
+            format!("an entry with a negative `at` happens before anybody can read its `{field}`");
+        misuse(field, &message, "describe the initial state in `summary`")
+    } else {
+        None
+    }
+}
+
+fn of_goal(entry: &TimelineEntry) -> Option<Misuse> {
+    let example = "for example: goal: {title: web is ready, check: {deployment/web: {ready: 2}}}";
+    match &entry.goal {
+        None if !entry.solution.is_empty() => misuse(
+            "solution",
+            "`solution` requires `goal`, which is missing from this entry",
+            example,
+        ),
+        None if !entry.hints.is_empty() => {
+            misuse("hints", "`hints` require `goal`, which is missing from this entry", example)
+        }
+        Some(goal) if goal.parts.iter().any(|part| part.challenge.is_some()) => misuse(
+            "goal/parts",
+            "a goal in a timeline has no part with `break`",
+            "inject the failure in a later entry, and give that `expect`",
+        ),
+        _ => None,
     }
 }
 
@@ -287,17 +338,16 @@ pub(crate) fn excess(timeline: &[TimelineEntry]) -> Option<Flaw> {
             || entry.lasts.is_some_and(|span| span.0 > LENGTH_MAX)
     };
     let (pointer, message) = match timeline.iter().position(is_late) {
-        Some(index) => (
-            format!("/spec/timeline/{index}"),
-            format!("the timeline of an experiment lasts at most {LENGTH_MAX}"),
-        ),
+        Some(index) => {
+            (format!("/spec/timeline/{index}"), format!("a timeline lasts at most {LENGTH_MAX}"))
+        }
         None if timeline.iter().map(|it| it.times.map_or(1, u64::from)).sum::<u64>()
             > ENTRIES_MAX =>
         {
             (
                 "/spec/timeline".to_owned(),
                 format!(
-                    "the timeline of an experiment has at most {ENTRIES_MAX} entries, and each repeat counts as one"
+                    "a timeline has at most {ENTRIES_MAX} entries, and each repeat counts as one"
                 ),
             )
         }

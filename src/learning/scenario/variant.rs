@@ -204,9 +204,9 @@ pub(crate) fn flaw(spec: &ScenarioSpec, document: &Value) -> Option<Flaw> {
     spec.variants.iter().enumerate().find_map(|(index, variant)| {
         let pointer = format!("/spec/variants/{index}");
         let message = if spec.defaults.is_none() {
-            "only an experiment without `steps` has variants".to_owned()
+            "only a scenario without `steps` has variants".to_owned()
         } else if index == VARIANTS_MAX {
-            format!("an experiment has at most {VARIANTS_MAX} variants")
+            format!("a scenario has at most {VARIANTS_MAX} variants")
         } else if variant.name.trim().is_empty()
             || spec.variants[..index].iter().any(|it| it.name == variant.name)
         {

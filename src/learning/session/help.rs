@@ -1,6 +1,6 @@
 //! Asking *why* about a task counts as help, like a hint.
 
-use podlab_scenario::{LessonAction, teaching};
+use podlab_scenario::{LessonAction, SolutionState, teaching};
 
 use super::note::Note;
 use super::session::Session;
@@ -29,5 +29,9 @@ pub(super) fn carry_over(session: &mut Session, left: &Session) {
     }
     if taken(session).1 < help {
         note_why(session);
+    }
+    if left.lesson().steps().get(step).is_some_and(|state| state.solution != SolutionState::Hidden)
+    {
+        session.perform(LessonAction::ShowSolution);
     }
 }

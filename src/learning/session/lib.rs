@@ -11,6 +11,7 @@
 //! [`forecast`], [`checkpoints`], [`pace`], [`attempt`],
 //! [`teacher`], [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`], [`help`], [`review`].
 
+pub mod app_words;
 pub mod attempt;
 pub mod bench;
 pub mod catch_up;

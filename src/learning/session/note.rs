@@ -11,6 +11,8 @@ const STAY: &str = "lesson: stay";
 const WHY: &str = "lesson: why";
 const EXPLORE: &str = "lesson: explore";
 const NANO: &str = "lesson: nano";
+/// The names follow, with a space before each.
+pub(crate) const WORDS: &str = "app: words";
 const TEACHER: &str = "class: teacher";
 const LEARNER: &str = "class: learner";
 const TEACHERS_FAULT: &str = "class: teacher's fault";
@@ -28,6 +30,8 @@ pub(crate) enum Note {
     Explore,
     /// Makes nano the editor of the shells that start from here on.
     Nano,
+    /// Adds the words of the app to the workstation. Their names are in the text of the input.
+    Words,
     /// Who gives the inputs from here on. The cluster never sees it.
     Turn(Author),
     /// The next input is a fault that the teacher has sent. The cluster never sees it.
@@ -44,6 +48,7 @@ impl Note {
             Input::Note(text) if text == WHY => Some(Self::Why),
             Input::Note(text) if text == EXPLORE => Some(Self::Explore),
             Input::Note(text) if text == NANO => Some(Self::Nano),
+            Input::Note(text) if text.starts_with(WORDS) => Some(Self::Words),
             Input::Note(text) if text == TEACHER => Some(Self::Turn(Author::Teacher)),
             Input::Note(text) if text == LEARNER => Some(Self::Turn(Author::Learner)),
             Input::Note(text) if text == TEACHERS_FAULT => Some(Self::TeachersFault),
@@ -54,7 +59,10 @@ impl Note {
     /// Whether the app gives this input by itself, without the learner doing anything.
     pub(crate) fn is_apps_own(input: &Input) -> bool {
         matches!(input, Input::TerminalSize { .. } | Input::WordReply(_))
-            || matches!(Self::of(input), Some(Self::Evaluate | Self::Stay | Self::Nano))
+            || matches!(
+                Self::of(input),
+                Some(Self::Evaluate | Self::Stay | Self::Nano | Self::Words)
+            )
     }
 
     pub(crate) fn to_input(self) -> Input {
@@ -64,6 +72,7 @@ impl Note {
             Self::Why => Input::Note(WHY.to_owned()),
             Self::Explore => Input::Note(EXPLORE.to_owned()),
             Self::Nano => Input::Note(NANO.to_owned()),
+            Self::Words => Input::Note(WORDS.to_owned()),
             Self::Turn(Author::Teacher) => Input::Note(TEACHER.to_owned()),
             Self::Turn(Author::Learner) => Input::Note(LEARNER.to_owned()),
             Self::TeachersFault => Input::Note(TEACHERS_FAULT.to_owned()),
@@ -84,6 +93,7 @@ mod tests {
             ("lesson: why", Note::Why),
             ("lesson: explore", Note::Explore),
             ("lesson: nano", Note::Nano),
+            ("app: words", Note::Words),
             ("class: teacher", Note::Turn(Author::Teacher)),
             ("class: learner", Note::Turn(Author::Learner)),
             ("class: teacher's fault", Note::TeachersFault),

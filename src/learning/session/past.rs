@@ -67,6 +67,9 @@ impl Past {
                 Some(Note::TeachersFault) => waiver::announce_teachers_fault(lesson),
                 Some(Note::Explore) => lesson.explore(entry.at),
                 Some(Note::Nano) => super::editor::set_nano(cluster),
+                Some(Note::Words) => {
+                    super::app_words::apply(lesson.front_mut(cluster), &entry.input)
+                }
                 Some(Note::Turn(_)) => {}
                 _ => lesson.submit(cluster, entry.input.clone()),
             }

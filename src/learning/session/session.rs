@@ -177,7 +177,12 @@ impl Session {
         if action == LessonAction::Hint {
             self.observe_if_paused();
         }
+        let was_waiting = self.lesson.is_waiting();
         self.submit(Note::Action(action).to_input());
+        // An entry that is due at this very instant must not wait for the next observation.
+        if was_waiting {
+            self.observe_if_paused();
+        }
     }
 
     /// Keeps the present step on the screen when its goal is reached. This is journalled, so that a
@@ -382,6 +387,7 @@ impl Session {
             Some(Note::TeachersFault) => waiver::announce_teachers_fault(&mut self.lesson),
             Some(Note::Explore) => self.lesson.explore(now),
             Some(Note::Nano) => super::editor::set_nano(&mut self.cluster),
+            Some(Note::Words) => super::app_words::apply(self.front_mut(), &input),
             Some(Note::Turn(_)) => {}
             _ => self.lesson.submit(&mut self.cluster, input),
         }

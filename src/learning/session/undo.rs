@@ -12,7 +12,7 @@ use podlab_terminal::ShellState;
 
 use super::note::Note;
 use super::session::{Branch, Session};
-use super::terminal::{CTRL_C, ENTER, SAVE_SCRIPT};
+use super::terminal::{CTRL_C, ENTER, SAVE_SCRIPT, word_for_face};
 use super::written_files;
 
 /// The exit code of a command that does not exist.
@@ -126,6 +126,15 @@ pub fn evident_reach(session: &Session) -> Option<Reach> {
     is_evident.then_some(Reach::Setback)
 }
 
+/// Whether the last change is a failure or a repair that the teacher has sent.
+#[must_use]
+pub fn is_last_change_teachers(session: &Session) -> bool {
+    let before = last_change(session, session.present()).and_then(|last| last.entry.checked_sub(1));
+    before.is_some_and(|entry| {
+        Note::of(&session.journal.entries()[entry].input) == Some(Note::TeachersFault)
+    })
+}
+
 /// Goes back, and keeps the files written and the hints taken since. `None` if there is nothing to go back
 /// to, and in an assessment.
 pub fn undo(session: &mut Session, reach: Reach, redos: &mut Redos) -> Option<Undone> {
@@ -187,11 +196,29 @@ fn latest_cause(session: &Session, setback: &Setback) -> SimTime {
 
 fn take_back(session: &mut Session, change: Change) -> Undone {
     session.rewind_to(session.journal.entries()[change.entry].at, change.entry);
-    let Some(Typed { terminal, line }) = change.typed else { return Undone::OtherAction };
+    let Some(Typed { terminal, line }) = change.typed else {
+        // A word such as `repair` has caused it, and would do so again.
+        if let Some(called_at) = word_for_face(session).map(|call| call.at) {
+            take_back_line(session, called_at);
+        }
+        return Undone::OtherAction;
+    };
 
     // The line stands at the prompt again, as it did before enter.
     clear_line(session, terminal);
     Undone::Command(line)
+}
+
+/// Goes back to before the last enter up to this instant.
+fn take_back_line(session: &mut Session, until: SimTime) {
+    let mut entries = session.journal.entries().iter().enumerate();
+    let enter = entries.rfind(|(_, entry)| {
+        entry.at <= until
+            && matches!(&entry.input, Input::Keys { bytes, .. } if bytes.contains(&ENTER))
+    });
+    if let Some((index, at)) = enter.map(|(index, entry)| (index, entry.at)) {
+        session.rewind_to(at, index);
+    }
 }
 
 /// A rewind brings back what was half typed then, and the next command would be appended to it.
@@ -259,7 +286,7 @@ fn last_typed(session: &Session, terminal: u8, until: SimTime) -> Option<Change>
         }
 
         let is_typo = command.ending.is_some_and(|ending| ending.status == Some(NOT_FOUND));
-        if !is_typo && changes(&command.line) {
+        if !is_typo && Effect::of_typed(&command.line, &session.cluster) == Effect::Change {
             let (entry, _) = enters.clone().rfind(|(_, it)| it.at <= command.started_at)?;
             let ended_at = command.ending.map_or(session.present(), |ending| ending.at);
             return Some(change(entry, ended_at, command.line.to_string()));

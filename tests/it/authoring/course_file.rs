@@ -3,10 +3,11 @@
 use std::fs;
 
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::update::course;
+use podlab_app::update::review;
 use podlab_scenario::course::{Course, CourseFolder};
 use podlab_session::attempt::Summary;
-use podlab_tui::App;
-use podlab_tui::app::{course, history};
+use podlab_tui::TerminalApp;
 
 use super::{Folder, LESSON, assert_has, lesson_with};
 use crate::harness::{assert_shows, at_home, press, slow, sweep};
@@ -42,7 +43,7 @@ fn folder_with(course: &str) -> Folder {
     ])
 }
 
-fn example_at_home() -> App {
+fn example_at_home() -> TerminalApp {
     let folder = podlab_cli::disk_folder::open("examples/course".as_ref()).unwrap();
     let loaded = CourseFolder::load(&folder).unwrap();
     let mut app = at_home();
@@ -50,11 +51,11 @@ fn example_at_home() -> App {
     app
 }
 
-fn enter(app: &mut App, command: &str, seconds: u64) {
+fn enter(app: &mut TerminalApp, command: &str, seconds: u64) {
     let session = app.session_mut().unwrap();
     session.kubectl(command);
     session.run_for(podlab_engine::SimDuration::from_secs(seconds));
-    app.settle();
+    app.follow_session();
 }
 
 #[slow]
@@ -81,7 +82,7 @@ fn the_cards_of_a_course_are_tested_with_its_lessons() {
 #[test]
 fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later() {
     let mut app = example_at_home();
-    history::keep(&mut app, Box::new(|| 1_800_000_000), None);
+    review::keep(&mut app, Box::new(|| 1_800_000_000), None);
     let home = press(&mut app, "");
     assert_has(&home, &["Keep the bakery open", "Opening day", "Bad days", "0 of 6 solved"]);
     assert!(!home.contains("CKA") && !home.contains("Your lessons"), "{home}");
@@ -93,7 +94,7 @@ fn a_learner_plays_the_example_looks_up_its_term_and_gets_its_card_a_week_later(
     app.go_home();
     assert_shows(&mut app, "", "1 of 6 solved");
 
-    history::keep(&mut app, Box::new(|| 1_800_000_000 + 7 * 86_400), None);
+    review::keep(&mut app, Box::new(|| 1_800_000_000 + 7 * 86_400), None);
     assert_shows(&mut app, "r", "Open a branch");
     assert!(app.session().unwrap().scenario().text.contains("Fresh bread"));
 }

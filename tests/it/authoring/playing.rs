@@ -10,14 +10,14 @@ use podlab_engine::SimDuration;
 use podlab_scenario::format::Solution;
 use podlab_scenario::load::load;
 use podlab_session::Session;
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 use podlab_tui::author_pane::AuthorMode;
 use podlab_tui::theme::Theme;
 
 use super::{Folder, LESSON, assert_has, lesson_with};
 use crate::harness::{new_app, slow};
 
-fn screen(app: &mut App) -> String {
+fn screen(app: &mut TerminalApp) -> String {
     let mut buffer = Buffer::empty(Rect::new(0, 0, 80, 24));
     app.draw(buffer.area, &mut buffer);
     buffer

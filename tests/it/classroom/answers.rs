@@ -6,7 +6,7 @@ use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::stored::LogVersion;
 use podlab_engine::SimDuration;
-use podlab_tui::app::web::{Occasion, Page};
+use podlab_page::{Occasion, Page};
 
 use super::access::{seated, upload};
 use super::results::words;
@@ -42,6 +42,8 @@ fn the_teacher_sees_where_a_failure_has_happened_and_why_it_could_not_elsewhere(
     );
     room.does(TEACHER, "end enter", "(?s)No answer. They.*Cy");
 
+    // A seat has nothing to repair until the commands of the failure have run.
+    press(&mut room.apps[ada], "wait:2s");
     room.does(TEACHER, "esc x 'repair' enter", "Sent: Repair the last failure");
     room.does(ada, "", "teacher repaired this failure");
     room.apps[ada].session_mut().unwrap().run_for(SimDuration::from_secs(30));

@@ -4,7 +4,7 @@ use podlab_classroom::arrangements::Arrangements;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::stored::LogVersion;
-use podlab_tui::app::web::{Occasion, Page};
+use podlab_page::{Occasion, Page};
 use serde_json::{Value, json};
 
 use super::server::NO_FIRST_LESSON;

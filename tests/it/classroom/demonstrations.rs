@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
+use podlab_app::update::demonstration;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_cli::attempt_folder::AttemptFolder;
 use podlab_model::Meta;
-use podlab_tui::app::demonstration;
 
 use super::server::RUNTIME;
 use super::workshop::{Room, TEACHER};
@@ -46,7 +46,7 @@ fn a_demonstration_outlasts_a_look_at_a_seat_and_the_app_and_belongs_to_its_clas
     assert!(!data.path().join("attempts").exists());
 
     room.teacher_chooses("Present", "Restart: Raise the flag");
-    room.does(TEACHER, "end enter", "You are presenting");
+    room.does(TEACHER, "end up enter", "You are presenting");
     room.teacher_chooses("Back to the list", "Joined: 1");
     room.does(TEACHER, "enter", "Ada's cluster");
     room.teacher_chooses("Back to the list", "Joined: 1");
@@ -75,7 +75,7 @@ fn a_seat_is_shown_and_runs_the_teachers_command_with_the_name_of_its_own_pod() 
     let ada = room.join("Ada");
     let pod_after = |room: &mut Room, app, command: &str, before: &str| {
         room.does(app, &format!("'clear; kubectl {command}' enter"), "created|deleted");
-        let name = |apps: &[podlab_tui::App]| {
+        let name = |apps: &[podlab_tui::TerminalApp]| {
             let pods = apps[app].session()?.cluster().all::<podlab_model::Pod>();
             let mut names = pods.iter().map(|pod| pod.metadata.name().to_owned());
             names.find(|name| name.starts_with("tickets-") && name != before)

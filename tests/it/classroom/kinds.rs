@@ -27,14 +27,24 @@ fn a_seat_opens_every_kind_of_scenario() {
 #[slow]
 #[test]
 fn a_seat_has_finished_an_experiment_when_it_has_watched_it() {
-    let mut room = Room::with(&[NO_FIRST_LESSON, "pod-shutdown"]);
+    let without_goal = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/it/released/437505c22/experiments/pod-shutdown.yaml"
+    );
+    let mut room = Room::with(&[NO_FIRST_LESSON, without_goal]);
     let seat = room.connect(SavedSeat::new(room.server.join("Ada")));
     room.until(|apps| apps[seat].session().is_some());
-    assert!(press(&mut room.apps[seat], "'edit' enter").contains("runs once, as provided"));
+    assert!(
+        press(&mut room.apps[seat], "'edit-scenario' enter").contains("runs once, as provided")
+    );
     assert!(!room.apps[seat].is_finished());
 
     let screen = press(&mut room.apps[seat], "wait:65s");
-    assert!(screen.contains("expectations passed") && room.apps[seat].is_finished(), "{screen}");
+    let words = Vec::from_iter(screen.split([' ', '\n', '│']).filter(|word| !word.is_empty()));
+    assert!(
+        words.join(" ").contains("expectations passed") && room.apps[seat].is_finished(),
+        "{screen}"
+    );
 
     room.until(|apps| !apps[seat].has_unsent_inputs());
     let results = room.server.page("Results", "results.csv");

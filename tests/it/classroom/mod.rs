@@ -31,5 +31,6 @@ pub(crate) mod server;
 mod sittings;
 mod teacher_terminal;
 mod versions;
+mod votes;
 mod weights;
 mod workshop;

@@ -6,7 +6,7 @@ use podlab_classroom::blackboard::Blackboard;
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::stored::LogVersion;
-use podlab_tui::app::web::{Occasion, Page};
+use podlab_page::{Occasion, Page};
 
 use super::access::{seated, upload};
 use super::results::{in_exam, inputs, send_exam, words};

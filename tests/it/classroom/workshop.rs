@@ -4,12 +4,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
 
-use podlab_app::lab::playback::Audience;
+use podlab_app::state::lab::playback::Audience;
 use podlab_class_server::secret::random_number;
 use podlab_classroom::connection::{Call, Channel, Reply, Transport};
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use super::server::{RUNTIME, Server};
 use crate::harness::{Terminal, at_home, podlab, press, slow};
@@ -18,7 +18,7 @@ pub(super) const TEACHER: usize = 0;
 
 pub(super) struct Room {
     pub server: Server,
-    pub apps: Vec<App>,
+    pub apps: Vec<TerminalApp>,
     /// What the seat that changed last keeps on its device.
     pub saved: Rc<RefCell<String>>,
     /// The bodies of all answers that seats have got.
@@ -124,15 +124,18 @@ impl Room {
     /// Chooses the item of the teacher's menu that has this label.
     #[track_caller]
     pub(super) fn teacher_chooses(&mut self, label: &str, pattern: &str) -> String {
-        let menu = self.does(TEACHER, "ctrl-o", label);
+        // The last item is out of sight until the menu is scrolled.
+        let is_last = label == "End the class";
+        let menu = self.does(TEACHER, if is_last { "ctrl-o end" } else { "ctrl-o" }, label);
         let items = menu.lines().skip_while(|line| !line.contains("Class: ")).skip(1);
         let above = items.take_while(|line| !line.contains(label)).count();
-        self.does(TEACHER, &format!("{}enter", "down ".repeat(above)), pattern)
+        let downs = if is_last { 0 } else { above };
+        self.does(TEACHER, &format!("{}enter", "down ".repeat(downs)), pattern)
     }
 
     /// Lets time pass for everybody.
     #[track_caller]
-    pub(super) fn until(&mut self, is_so: impl Fn(&[App]) -> bool) {
+    pub(super) fn until(&mut self, is_so: impl Fn(&[TerminalApp]) -> bool) {
         let is_reached = (0..1_000).any(|_| {
             std::thread::sleep(Duration::from_millis(25));
             self.apps.iter_mut().for_each(|app| app.tick(50_000));
@@ -349,7 +352,7 @@ fn a_participants_failure_waits_for_their_answer() {
     let mut room = Room::with(&["worker-dies"]);
     let ada = room.join_in_second_lesson("Ada", "heartbeat");
 
-    let is_on = |app: &App| app.session().unwrap().cluster().is_on("node-1");
+    let is_on = |app: &TerminalApp| app.session().unwrap().cluster().is_on("node-1");
     room.does(ada, "wait:30s", "");
     assert!(is_on(&room.apps[ada]));
     room.does(ada, "1 enter wait:6s", "");
@@ -382,11 +385,11 @@ spec:
     let mut room = Room::with(&[file.to_str().unwrap()]);
     let ada = room.join_in_second_lesson("Ada", "A tour");
     for app in &mut room.apps {
-        podlab_tui::app::playback::play_for(app, Audience::Viewer);
+        app.play_for(Audience::Viewer);
     }
     room.does(ada, "wait:3s", "Watch the node");
 
-    let is_on = |app: &App| app.session().unwrap().cluster().is_on("node-1");
+    let is_on = |app: &TerminalApp| app.session().unwrap().cluster().is_on("node-1");
     room.teacher_chooses("Present", "(?i)lab");
     room.does(TEACHER, "enter wait:30s", "run this step");
     room.teacher_chooses("Show your screen", "Everybody sees this screen");

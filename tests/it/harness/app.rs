@@ -2,22 +2,22 @@
 
 use std::sync::Arc;
 
-use podlab_app::state::preferences::Keyboard;
 use podlab_cli::play::Options;
 use podlab_cluster::Input;
 use podlab_scenario::Scenario;
 use podlab_session::attempt::complete_lines;
-use podlab_tui::capture::screenshot::{Keys, run_keys_on};
+use podlab_tui::capture::screenshot::Keys;
+use podlab_tui::capture::screenshot::run_keys;
 use podlab_tui::theme::Theme;
-use podlab_tui::{App, picture};
+use podlab_tui::{TerminalApp, picture};
 
 use super::new_app;
 
-pub(crate) fn at_home() -> App {
+pub(crate) fn at_home() -> TerminalApp {
     app_with(None)
 }
 
-pub(crate) fn app_with(scenario: Option<Arc<Scenario>>) -> App {
+pub(crate) fn app_with(scenario: Option<Arc<Scenario>>) -> TerminalApp {
     new_app(
         scenario,
         Options {
@@ -50,12 +50,12 @@ pub(crate) fn keys_in(attempt: &str) -> String {
 }
 
 /// Returns the screen afterwards, at 80×24. Letters go to the shell, and podlab's keys follow `?`.
-pub(crate) fn press(app: &mut App, keys: &str) -> String {
-    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), (80, 24)))
+pub(crate) fn press(app: &mut TerminalApp, keys: &str) -> String {
+    picture::text(&run_keys(app, Keys::parse(keys).unwrap(), (80, 24)))
 }
 
 #[track_caller]
-pub(crate) fn assert_shows(app: &mut App, keys: &str, expected: &str) {
+pub(crate) fn assert_shows(app: &mut TerminalApp, keys: &str, expected: &str) {
     let screen = press(app, keys);
     assert!(screen.contains(expected), "no {expected:?} in\n{screen}");
 }

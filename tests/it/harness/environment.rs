@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use podlab_cli::play::{self, Options};
 use podlab_scenario::Scenario;
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 use portable_pty::CommandBuilder;
 
 const HOME: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/home");
@@ -59,7 +59,10 @@ pub(crate) fn cli_main(
 }
 
 /// Builds the app in this process.
-pub(crate) fn new_app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
+pub(crate) fn new_app(
+    scenario: Option<Arc<Scenario>>,
+    options: Options,
+) -> io::Result<TerminalApp> {
     isolate_this_process();
     play::app(scenario, options)
 }

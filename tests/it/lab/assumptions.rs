@@ -90,7 +90,7 @@ fn a_correction_that_could_have_no_effect_is_refused_with_its_line() {
 #[test]
 fn a_claim_keeps_only_the_data_that_is_written_to_it() {
     let file = case("claim-that-is-never-written");
-    let text = tells("break sigterm --from", &file, 0, &["carts lost a test record"]);
+    let text = tells("break sigterm --from", &file, 0, &["carts lost data"]);
     assert!(!text.contains("--path"), "{text}");
 
     let text = tells(

@@ -24,7 +24,7 @@ fn an_exit_code_for_a_command_leads_to_check_failed() {
         |expected| format!("{{at: 1s, run: [kubectl get pod none], expect: {{{expected}}}}}");
 
     let (code, output) = with_entry(&entry("exitCode: 1"));
-    assert!(code == 1 && output.contains("write `checkFailed: true`"), "{output}");
+    assert!(code == 1 && output.contains("write `error: TEXT`"), "{output}");
     assert_eq!(with_entry(&entry("checkFailed: true")).0, 0);
 }
 

@@ -100,7 +100,7 @@ fn the_experiment_of_the_readme_fails_only_its_expectation() {
 #[slow]
 #[test]
 fn the_guide_answers_its_questions_with_real_output() {
-    let guide = include_str!("../../../docs/guides/experiments.md");
+    let guide = include_str!("../../../docs/guides/chaos-testing.md");
     let blocks = |start| {
         guide
             .split(start)
@@ -510,13 +510,14 @@ fn a_number_that_would_take_hours_is_refused_when_the_file_is_read() {
 
 #[slow]
 #[test]
-fn the_handout_has_the_failures_and_only_the_teachers_has_the_report() {
+fn the_handout_has_the_steps_and_only_the_teachers_has_the_report() {
     let folder = tempfile::tempdir().unwrap();
     for (option, has_report) in [("", false), (" --teacher", true)] {
         let (code, output) =
             podlab(folder.path(), &format!("handout pod-shutdown -o page.html{option}"));
         let page = std::fs::read_to_string(folder.path().join("page.html")).expect(&output);
-        assert!(code == 0 && page.matches("A Pod gets SIGTERM").count() == 3, "{page}");
+        assert!(code == 0 && page.contains("When will its container stop?"), "{page}");
+        assert_eq!(page.contains("PID 1 ignores SIGTERM"), has_report);
         assert_eq!(page.contains("SIGKILL after 20s"), has_report);
     }
 }

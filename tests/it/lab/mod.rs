@@ -9,6 +9,7 @@ mod catalogue;
 mod command;
 mod comparisons;
 mod doubtful_checks;
+mod exercises;
 mod experiments;
 mod false_passes;
 mod judge;
@@ -32,8 +33,8 @@ mod warnings;
 
 use std::sync::{Arc, LazyLock};
 
-use podlab_app::lab::report::Report;
 use podlab_app::locale::Locale;
+use podlab_app::outcome::report::Report;
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
 use podlab_lab::{Account, Recipe, Trial};

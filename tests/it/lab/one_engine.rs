@@ -119,12 +119,15 @@ fn nothing_is_suggested_if_only_a_repair_helps() {
 
 #[slow]
 #[test]
-fn the_reports_of_the_built_in_experiments_are_short() {
+fn the_reports_of_scenarios_are_short() {
     let folder = tempfile::tempdir().unwrap();
     // The limit is for podlab's own text. A paragraph that begins with a time is the file's.
     let narration = regex::Regex::new(r"(?m)^\d+:\d\d [A-Za-z].*\n(.+\n)+\n").unwrap();
     for (name, limit) in [("pod-shutdown", 70), ("bad-day", 120)] {
-        let (code, output) = podlab(folder.path(), &format!("run {name}"));
+        // These limits are for three and for six failures, without goals.
+        let released = format!("tests/it/released/437505c22/experiments/{name}.yaml");
+        let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(released);
+        let (code, output) = podlab(folder.path(), &format!("run {}", file.display()));
         let own = narration.replace_all(&output, "");
         assert!(code == 0 && own.lines().count() <= limit, "{output}");
     }

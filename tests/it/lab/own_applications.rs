@@ -94,8 +94,7 @@ fn a_database_without_a_claim_loses_its_data_and_is_not_offered_replicas() {
     let container = "image: postgres:17, env: [{name: POSTGRES_PASSWORD, value: example}]";
     let output = broken("sigterm --from", &deployment("db", "replicas: 1", container));
     assert!(
-        output.replace("\n  ", " ").contains("db lost a test record")
-            && !output.contains("replicas"),
+        output.replace("\n  ", " ").contains("db lost data") && !output.contains("replicas"),
         "{output}"
     );
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_scenario::lint::lint;
 use podlab_scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path};
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use crate::harness::{assert_shows, at_home, fields, press, slow, sweep};
 
@@ -125,7 +125,7 @@ fn paths_name_only_what_exists_and_know_every_domain_of_the_lessons() {
 }
 
 /// Does what the report recommends for a task.
-fn solve(app: &mut App, task: usize) {
+fn solve(app: &mut TerminalApp, task: usize) {
     let session = app.session_mut().unwrap();
     // The timeline sets some tasks up in the first seconds.
     session.run_for(SimDuration::from_secs(5));
@@ -146,15 +146,19 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
     let mut app = at_home();
     assert_shows(&mut app, "3 tab tab enter", "Start the clock");
     assert_shows(&mut app, "enter", "60:00 left");
-    for key in ["? space", "? [", "? x", "? 2 ? w"] {
+    for key in ["? space", "? [", "? x", "? ':topology' enter ? w"] {
         assert_shows(&mut app, key, "not available while the clock runs");
     }
-    assert_shows(&mut app, "? 1 ? down down down down down down 'get pods' enter", "Task 7");
+    assert_shows(
+        &mut app,
+        "? ':lesson' enter ? down down down down down down 'get pods' enter",
+        "Task 7",
+    );
     solve(&mut app, 6);
     insta::assert_snapshot!(
         ["wait:1s", "? H enter", "pgdn"].map(|keys| press(&mut app, keys)).join("\n")
     );
-    assert_shows(&mut app, "q enter", "CKA practice exam 2");
+    assert_shows(&mut app, "q down enter enter", "CKA practice exam 2");
 }
 
 #[slow]
@@ -162,8 +166,8 @@ fn an_exam_tells_nothing_until_it_is_handed_in() {
 fn a_night_pages_and_counts_what_customers_lose() {
     let mut app = at_home();
     assert_shows(&mut app, "3 end enter end enter", "The pager is quiet");
-    assert_shows(&mut app, "? 2 wait:30s", "Pager!");
-    let paged = press(&mut app, "? 1");
+    assert_shows(&mut app, "? ':topology' enter wait:30s", "Pager!");
+    let paged = press(&mut app, "? ':lesson' enter");
     press(&mut app, "? x 'payments-1' enter ? x 'payments-2' enter wait:40s");
     insta::assert_snapshot!([paged, press(&mut app, "wait:50s ? H enter")].join("\n"));
 }

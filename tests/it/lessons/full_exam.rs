@@ -4,21 +4,21 @@ use std::sync::Arc;
 
 use podlab_app::plain::block::Block;
 use podlab_engine::SimDuration;
+use podlab_plain::PlainMode;
 use podlab_scenario::lint::lint;
 use podlab_scenario::load::load;
 use podlab_scenario::{Language, Run, draw};
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
 use podlab_session::{Progress, Session};
-use podlab_tui::App;
-use podlab_tui::plain::PlainMode;
+use podlab_tui::TerminalApp;
 
 use crate::harness::{assert_shows, at_home, press, slow, sweep};
 
 const EXAM: &str = include_str!("attempt/hosts.yaml");
 const RED: &str = "'kubectl create configmap settings --from-literal=colour=red' enter wait:1s";
 
-fn in_exam() -> App {
+fn in_exam() -> TerminalApp {
     let mut app = at_home();
     app.open(Arc::new(load("hosts.yaml", EXAM).unwrap())).unwrap();
     app
@@ -26,7 +26,7 @@ fn in_exam() -> App {
 
 /// Half of the first task, the second one and the question. The learner stays on the second host
 /// for so many seconds.
-fn played(seconds: u64) -> App {
+fn played(seconds: u64) -> TerminalApp {
     let mut app = in_exam();
     press(&mut app, &format!("? F enter wait:1s {RED} 'exit' enter wait:1s"));
     press(&mut app, "'ssh two' enter wait:1s 'kubectl delete configmap old' enter");
@@ -45,7 +45,7 @@ fn replayed(text: &str) -> podlab_session::attempt::Replay {
 #[test]
 fn ssh_leads_to_the_host_of_a_task_and_exit_back() {
     let mut app = in_exam();
-    assert_shows(&mut app, "? 2", "The base host has no cluster");
+    assert_shows(&mut app, "? ':topology' enter", "The base host has no cluster");
     assert_shows(&mut app, "enter wait:1s 'cat note' enter wait:1s", "one ~ $ cat note");
     assert_shows(&mut app, "? down", "You are still on one: exit, then ssh two");
 
@@ -69,12 +69,16 @@ fn the_report_goes_by_competency_and_home_offers_a_drill_of_the_weakest() {
     let screens = ["", "? H", "enter", "pgdn"].map(|keys| press(&mut app, keys));
     insta::assert_snapshot!(screens.join("\n"));
 
-    assert_shows(&mut app, "q end enter end up up", "Drill: ConfigMaps and Secrets");
+    assert_shows(&mut app, "q down enter end enter end up up", "Drill: ConfigMaps and Secrets");
     assert_shows(&mut app, "", "scored 2 of 4 points");
     assert_shows(&mut app, "enter", "Drill 1: ConfigMaps and");
 
     // Without any point there, it stays the weakest, and the next drill is another draw.
-    assert_shows(&mut app, "enter ? H enter q end enter end up up", "Your results: #1 0%");
+    assert_shows(
+        &mut app,
+        "enter ? H enter q down enter end enter end up up",
+        "Your results: #1 0%",
+    );
     assert_shows(&mut app, "enter", "Drill 2: ConfigMaps and");
 }
 

@@ -48,7 +48,7 @@ fn a_file_that_is_written_before_a_script_of_the_timeline_does_not_repeat_it() {
 #[cfg(debug_assertions)]
 fn a_panic_is_shrunk_to_the_step_that_causes_it_and_no_file_is_replaced() {
     let folder = tempfile::tempdir().unwrap();
-    let script = "kubectl get pods\nkeys 80x24 2 down\nkubectl get podlab-test-panic\nrewind 1s\n";
+    let script = "kubectl get pods\npress 80x24 ? down\nkubectl get podlab-test-panic\nrewind 1s\n";
     fs::write(folder.path().join("fuzz-7.do"), script).unwrap();
 
     let (code, printed) = podlab(folder.path(), "fuzz hello-pod --seed 7 --do fuzz-7.do");

@@ -83,7 +83,7 @@ fn assert_restored(terminal: &FinalTerminal) {
 
 #[test]
 fn after_a_panic_the_terminal_is_as_before_and_the_panic_can_be_read() {
-    let terminal = run_test_in_pty("an_app_that_panics", &[("Chapters", "P")]);
+    let terminal = run_test_in_pty("an_app_that_panics", &[("Scenarios", "P")]);
     assert_restored(&terminal);
     let shown = terminal.screen.contents();
     let panic = shown.find("provoked in the middle of a frame");
@@ -95,7 +95,7 @@ fn after_a_panic_the_terminal_is_as_before_and_the_panic_can_be_read() {
 
 #[test]
 fn after_an_error_the_terminal_is_as_before_and_the_error_can_be_read() {
-    let terminal = run_test_in_pty("an_app_whose_keyboard_breaks", &[("Chapters", "E")]);
+    let terminal = run_test_in_pty("an_app_whose_keyboard_breaks", &[("Scenarios", "E")]);
     assert_restored(&terminal);
     assert!(
         terminal.screen.contents().contains("the keyboard broke"),
@@ -115,7 +115,7 @@ fn ctrl_c_asks_and_gives_the_terminal_back() {
 #[test]
 fn leaving_a_lesson_by_its_keys_gives_the_terminal_back() {
     let program = PathBuf::from(env!("CARGO_BIN_EXE_podlab"));
-    let keys = [("ctrl-q", "\x1dq"), ("Are you sure?", "\r"), ("Chapters", "q")];
+    let keys = [("ctrl-q", "\x1dq"), ("Leave?", "j\r"), ("Are you sure?", "\r"), ("Chapters", "q")];
     let terminal = run_in_pty(program, &["play", "quota"], &keys);
     assert_restored(&terminal);
     assert_eq!(terminal.exit_code, 0);

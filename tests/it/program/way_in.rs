@@ -98,6 +98,6 @@ fn the_cluster_beside_a_scenario_is_not_called_a_lesson() {
     let folder = tempfile::tempdir().unwrap();
     let mut terminal = Terminal::at_home(folder.path(), 120, 36);
 
-    terminal.sees("Scenarios").types("2").sees("pending-pod").sees("2 of 2 ready");
+    terminal.sees("Scenarios").types("2").sees("pending-pod").sees(" 2/2 ");
     assert!(!terminal.screen().contains("lesson"), "{}", terminal.screen());
 }

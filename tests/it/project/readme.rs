@@ -57,7 +57,7 @@ fn the_moving_picture_is_current() {
 
     // The program, since the colours depend on the environment.
     let mut shot = isolated(crate::harness::program());
-    shot.args(["shot", "lab", "--size", "110x34", "--keyboard", "learner"]);
+    shot.args(["shot", "lab", "--size", "110x34"]);
     shot.args(["--script", "assets/demo.txt", "-o"]);
     let output = shot.arg(&file).env_remove("NO_COLOR").output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

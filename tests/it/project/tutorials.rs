@@ -50,13 +50,19 @@ fn the_first_scenario_prints_what_its_page_shows() {
     for block in page.split("```").skip(1).step_by(2) {
         if let Some(file) = block.strip_prefix("yaml\n# ") {
             let (name, text) = file.split_once('\n').unwrap();
-            fs::write(folder.path().join(name), text).unwrap();
+            let path = folder.path().join(name.trim_end_matches(", continued"));
+            let is_continued = name.ends_with(", continued");
+            let before =
+                if is_continued { fs::read_to_string(&path).unwrap() } else { String::new() };
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, before + text).unwrap();
         } else {
             let session = block.strip_prefix("console\n$ podlab ").expect(block);
             let (command, shown) = session.split_once('\n').unwrap();
             let (code, printed) = podlab(folder.path(), command);
             assert!(
-                code == 0 && shown.split("…\n").all(|part| printed.contains(part)),
+                code == i32::from(shown.contains("FAIL"))
+                    && shown.split("…\n").all(|part| printed.contains(part)),
                 "{printed}"
             );
             commands += 1;

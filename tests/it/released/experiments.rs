@@ -111,7 +111,10 @@ fn a_saved_dashboard_session_repeats_its_failures() {
 fn a_narrated_scenario_that_was_watched_to_its_end_opens_there() {
     let data = V0_9.data_folder("pod-shutdown-1");
 
-    Terminal::start(data.path(), "play pod-shutdown").sees("You are back at 1:00");
+    // The built-in file has changed since, so `play` would begin that one.
+    Terminal::start(data.path(), "replay attempts/pod-shutdown-1.jsonl")
+        .sees("paused 1:00")
+        .sees("The timeline has ended");
 }
 
 #[slow]

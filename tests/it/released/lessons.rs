@@ -7,7 +7,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::load::load;
 use podlab_scenario::test::test;
 use podlab_scenario::{Language, Scenario};
-use podlab_scenario::{LessonAction, load_stored, narration};
+use podlab_scenario::{LessonAction, load_stored};
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
@@ -66,7 +66,7 @@ fn handout_of(seat: &str) -> Scenario {
 #[test]
 fn a_saved_seat_keeps_the_narration_that_it_got_as_labels() {
     let handout = handout_of("seat-narrated.json");
-    let said = Language::ALL.map(|language| narration::of_entry(&handout, 0, language).unwrap());
+    let said = Language::ALL.map(|language| handout.spec().steps[0].say.get(language));
     assert_eq!(said[..2], ["Watch the node.", "觀察節點。"]);
 }
 

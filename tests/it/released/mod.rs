@@ -12,6 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::sync::Arc;
 
+use podlab_app::update::course;
 use serde_json::Value;
 
 use podlab_scenario::course::Course;
@@ -19,7 +20,6 @@ use podlab_scenario::load_stored;
 use podlab_session::Progress;
 use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::review::Log;
-use podlab_tui::app::course;
 
 use crate::classroom::server::Server;
 use crate::harness::{Terminal, assert_shows, at_home, isolated, keys_in, podlab, program, slow};

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { BoardBlock, Field, View } from "../protocol.ts";
 import { Action, act, MEANING_ICONS } from "./action.tsx";
 import { Icon } from "./icon.tsx";
+import { Chart, Comparison, sentence } from "./lanes.tsx";
 
 type Block<Kind> = Extract<BoardBlock, { kind: Kind }>;
 
@@ -23,9 +24,37 @@ export function Board({ blocks }: Extract<View, { kind: "board" }>) {
 function show(block: BoardBlock) {
   switch (block.kind) {
     case "heading":
-      return <h3>{block.text}</h3>;
+      return <h2>{block.text}</h2>;
     case "facts":
       return <p>{block.fields.map(field)}</p>;
+    case "paragraph":
+      return (
+        <div class="results">
+          <p>{block.sentences.map(sentence)}</p>
+        </div>
+      );
+    case "listing":
+      return <pre tabIndex={0}>{block.lines.join("\n")}</pre>;
+    case "comparison":
+      return (
+        <div class="results">
+          <Comparison {...block.table} />
+        </div>
+      );
+    case "chart":
+      return (
+        <div class="results">
+          <Chart {...block} />
+        </div>
+      );
+    case "offers":
+      return (
+        <div class="offers">
+          {block.labels.map((label, place) => (
+            <Action button={{ label, command: { do: "pick", place } }} />
+          ))}
+        </div>
+      );
     case "buttons":
       return (
         <div class="buttons">
@@ -35,7 +64,14 @@ function show(block: BoardBlock) {
         </div>
       );
     case "table":
-      return <Table {...block} />;
+      // A long list scrolls by itself, so that what is said of its chosen row stays in sight.
+      return block.cursor === null ? (
+        <Table {...block} />
+      ) : (
+        <div class="entries">
+          <Table {...block} />
+        </div>
+      );
     case "tiles":
       return <Tiles {...block} />;
     case "timeLines":
@@ -74,11 +110,7 @@ function Table({ heads, rows, cursor, first }: Block<"table">) {
     <table>
       {heads.length > 0 && (
         <thead>
-          <tr>
-            {heads.map((head) => (
-              <th>{head}</th>
-            ))}
-          </tr>
+          <tr>{heads.map((head) => (head ? <th>{head}</th> : <td />))}</tr>
         </thead>
       )}
       <tbody>

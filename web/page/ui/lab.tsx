@@ -1,4 +1,4 @@
-// The lab in the place of the story: the menu of failures, the history, or a challenge.
+// A pane of blocks: the menu of failures, the history, the tested fixes or a challenge.
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { perform } from "../app.ts";
@@ -6,6 +6,7 @@ import type { Command, LabBlock, Node, RowLook, Sentence } from "../protocol.ts"
 import { text } from "../texts.ts";
 import { Action, act, focusShell, isTouch } from "./action.tsx";
 import { Icon } from "./icon.tsx";
+import { Markup } from "./markup.tsx";
 import { unbroken, withCode } from "./runs.tsx";
 
 type Block<Kind> = Extract<LabBlock, { kind: Kind }>;
@@ -23,7 +24,7 @@ function endsResult(block: LabBlock | undefined) {
   return block.look === "coming" || !isTimed || number !== undefined;
 }
 
-export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extract<Node, { kind: "lab" }> }) {
+export function Lab({ pane: { search, blocks, details, step, buttons } }: { pane: Extract<Node, { kind: "lab" }> }) {
   const element = useRef<HTMLDivElement>(null);
   const chosen = blocks.findIndex((block) => "isChosen" in block && block.isChosen);
 
@@ -37,13 +38,13 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
     if (row?.kind === "row" && isEntry(row.look)) {
       while (!endsResult(blocks[last + 1])) last += 1;
     }
-    // A scenario is read from its beginning.
+    // A challenge is read from its beginning.
     if (chosen < 0 && blocks.some((block) => block.kind === "row" && block.look === "coming")) last = 0;
 
     const covered = element.current?.nextElementSibling?.clientHeight ?? 0;
     element.current?.style.setProperty("--covered", `${covered}px`);
     shown?.[last]?.scrollIntoView({ block: "nearest" });
-  }, [chosen, blocks.length, details.length]);
+  }, [chosen, blocks.length, details.length, step.length]);
 
   return (
     <>
@@ -54,6 +55,7 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
       {details.length + buttons.length > 0 && (
         <div class="lab lab-offer">
           {details.map(show)}
+          <Markup nodes={step} />
           <div class="buttons">
             {buttons.map((button) => (
               <Action key={button.label} button={button} />
@@ -68,7 +70,8 @@ export function Lab({ pane: { search, blocks, details, buttons } }: { pane: Extr
 function Search({ words }: { words: string }) {
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
-    if (!isTouch.matches) input.current?.focus({ preventScroll: true });
+    // Words that are there already were typed in the shell, where the rest of them is on its way.
+    if (!isTouch.matches && !words) input.current?.focus({ preventScroll: true });
     return () => void requestAnimationFrame(focusShell);
   }, []);
   // Letters that are typed while the shell has the focus go to the list too.
@@ -142,7 +145,7 @@ function sentence({ text, meaning }: Sentence) {
 /** The first click on a failure shows what it would do, and only the second causes it. */
 function Row({ row: { index, look, title, detail, isChosen } }: { row: Block<"row"> }) {
   const isHeading = look === "folded" || look === "unfolded";
-  const opens = isChosen || isHeading || look === "account";
+  const opens = isChosen || isHeading || look === "elsewhere";
   const command: Command = isEntry(look) ? { do: "labEntry", index } : { do: "labRow", index, label: title, detail, opens };
   const isGood = look === "repair" || look === "survived";
   const icon = isHeading ? "fold" : isGood ? "check" : look === "failure" || isEntry(look) ? "bolt" : "back";
@@ -197,7 +200,7 @@ function Bar({ row: { index, bar, isChosen } }: { row: Block<"bar"> }) {
       type="button"
       class={`lab-bar ${bar.meaning}`}
       aria-expanded={isChosen}
-      onClick={(event) => act({ do: "answer", place: index }, event)}
+      onClick={(event) => act({ do: "pick", place: index }, event)}
     >
       {contents}
     </button>

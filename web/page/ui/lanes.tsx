@@ -1,32 +1,9 @@
-// All lanes of a recording on one time axis, and its tables. They share their styles with a saved report.
+// The lanes of a recording on one time axis, and tables of results. They share their styles with a saved report.
 
-import { perform } from "../app.ts";
-import type { AxisLabel, Lanes, ResultTable, Sentence, TimeChart, View } from "../protocol.ts";
-import { text } from "../texts.ts";
-import { Tabs } from "./action.tsx";
+import type { AxisLabel, BoardBlock, ResultTable, Sentence, TimeChart } from "../protocol.ts";
 import { withCode } from "./runs.tsx";
 
-export function LanesView({ clients, lanes }: Extract<View, { kind: "lanes" }>) {
-  const look = (cell: number) => perform({ do: "row", index: clients.length + cell, opens: false });
-  return (
-    <div class="requests-chart">
-      <div class="top">
-        <Tabs tabs={clients} label={text("views")} />
-      </div>
-      <div class="results" tabIndex={0}>
-        <p>{lanes.headline.map(sentence)}</p>
-        {lanes.comparison && <Table {...lanes.comparison} />}
-        {lanes.chart && <Chart chart={lanes.chart} cursor={lanes.cursor} keys={lanes.keys} onLook={look} />}
-        {lanes.table && <Table {...lanes.table} />}
-        {lanes.variants && <Table {...lanes.variants} />}
-        <p>{lanes.ending.map(sentence)}</p>
-        {lanes.listing.length > 0 && <pre tabIndex={0}>{lanes.listing.join("\n")}</pre>}
-      </div>
-    </div>
-  );
-}
-
-const sentence = ({ text, meaning }: Sentence) => <span class={meaning}>{withCode(text)} </span>;
+export const sentence = ({ text, meaning }: Sentence) => <span class={meaning}>{withCode(text)} </span>;
 
 /** The width of a label such as `#2` in the chart below the status. */
 const MARK_CELLS = 6;
@@ -49,33 +26,24 @@ function joinClose(marks: AxisLabel[], cells: number) {
 
 interface ChartProps {
   chart: TimeChart;
-  cursor?: Lanes["cursor"];
-  /** The legend. */
-  keys?: Lanes["keys"];
-  /** Without it, the lanes cannot be clicked. */
-  onLook?(cell: number): void;
+  /** The legend. A chart that has one also has room for the label of each mark. */
+  keys?: Extract<BoardBlock, { kind: "chart" }>["keys"];
 }
 
-export function Chart({ chart, cursor = null, keys, onLook }: ChartProps) {
-  const onClick = (event: MouseEvent) => {
-    const { left, width } = (event.currentTarget as Element).getBoundingClientRect();
-    onLook?.(Math.max(0, Math.floor(((event.clientX - left) / width) * chart.cells)));
-  };
+export function Chart({ chart, keys }: ChartProps) {
   return (
     <figure class="lanes" style={{ "--cells": chart.cells, "--rows": chart.rows.length }}>
       <div class="lane-marks">
-        {joinClose(chart.marks, onLook ? 0 : MARK_CELLS).map(({ cell, text }) => (
+        {joinClose(chart.marks, keys ? 0 : MARK_CELLS).map(({ cell, text }) => (
           <b style={{ "--at": cell }}>{text}</b>
         ))}
-        {cursor !== null && <b style={{ "--at": cursor + 0.5 }}>▼</b>}
       </div>
       {chart.rows.map(({ name, node, isPod, pieces, note }) => (
         <>
           <div class={isPod ? "lane-name lane-of-pod" : "lane-name"}>
             {name} <small>{node}</small>
           </div>
-          {/* biome-ignore lint/a11y: the time bar and the moments of the report do the same */}
-          <div class="lane" title={onLook && text("lookAtMoment")} onClick={onClick}>
+          <div class="lane">
             {pieces.map(({ cells, look, label }) => (
               <span data-look={look} style={{ flex: cells }}>
                 {label.length < cells && label}
@@ -106,7 +74,7 @@ export function Chart({ chart, cursor = null, keys, onLook }: ChartProps) {
   );
 }
 
-function Table({ headings, rows }: ResultTable) {
+export function Comparison({ headings, rows }: ResultTable) {
   return (
     <table>
       <thead>

@@ -9,7 +9,7 @@ import { parts } from "../state.ts";
 import { Action, focusShell } from "./action.tsx";
 import { Board } from "./board.tsx";
 import { cellOf, cellsIn, report } from "./cell-size.ts";
-import { LanesView } from "./lanes.tsx";
+import { Markup } from "./markup.tsx";
 import { Messages } from "./messages.tsx";
 import { OutcomeView } from "./outcome.tsx";
 import { RequestsChart } from "./requests-chart.tsx";
@@ -58,8 +58,15 @@ function Contents({ view }: { view: View }) {
       return <Comparison {...view} />;
     case "requests":
       return <RequestsChart {...view} />;
-    case "lanes":
-      return <LanesView {...view} />;
+    case "fixes":
+      return (
+        <div class="fixes" tabIndex={0}>
+          <div class="prose">
+            <h2>{view.title}</h2>
+            <Markup nodes={[view.pane]} />
+          </div>
+        </div>
+      );
     case "messages":
       return <Messages {...view} />;
     case "board":

@@ -16,7 +16,7 @@ pub(super) enum Signer {
     KubeletServing,
 }
 
-/// The message of the condition `Failed`. Upstream's API server refuses the first three when the
+/// The message of the condition `Failed`. Upstream's API server refuses the first two when the
 /// request is created.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Refusal {
@@ -24,8 +24,7 @@ pub(super) enum Refusal {
     Malformed,
     #[error("unable to verify certificate request signature")]
     Forged,
-    #[error("podlab: keys other than RSA and P-256 are not modelled")]
-    UnknownKey,
+
     #[error("invalid usage for client certificate: {0}")]
     InvalidUsage(String),
     #[error("missing required usage for client certificate: {CLIENT}")]
@@ -53,10 +52,9 @@ impl Signer {
     }
 
     pub(super) fn check(self, request: &Request, usages: &[String]) -> Result<(), Refusal> {
-        if matches!(request.key, PublicKey::Other(_)) {
-            return Err(Refusal::UnknownKey);
-        }
-        if !request.is_authentic() {
+        // As in the API server, a signature of another algorithm is taken on trust.
+        let can_verify = !matches!(request.key, PublicKey::Other(_));
+        if can_verify && !request.is_authentic() {
             return Err(Refusal::Forged);
         }
 

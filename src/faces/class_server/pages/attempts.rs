@@ -12,7 +12,7 @@ const COLUMNS: [Words; 6] = [
     Words("Goals, and when they were reached", "目標與達成時間", "目标与达成时间"),
     Words("Questions", "問題", "问题"),
     Words("Hints", "提示", "提示"),
-    Words("Wrong answers", "錯誤做法", "错误做法"),
+    Words("Wrong fixes", "錯誤做法", "错误做法"),
 ];
 
 const RECORDED: Words = Words("recorded, not verified", "紀錄所載，未經驗證", "记录所载，未经验证");

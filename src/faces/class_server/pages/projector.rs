@@ -200,7 +200,8 @@ impl<'c> Focus<'c> {
     fn step_bars(&self, language: Language) -> Vec<Bar> {
         let spec = self.lesson.scenario.spec();
         let attempts = self.seats.iter().map(|seat| seat.latest());
-        let (finished, working): (Vec<_>, Vec<_>) = attempts.partition(|it| it.status.is_finished);
+        let (finished, working): (Vec<_>, Vec<_>) =
+            attempts.partition(|it| it.status.has_done_all(spec));
         let bar = |words: Words, count, is_good| Bar {
             label: words.get(language).to_owned(),
             count,
@@ -291,12 +292,17 @@ impl<'c> Focus<'c> {
         };
 
         // The cluster answers a prediction, so half of the class has to have seen that.
-        let done = self.attempts(class).filter(|attempt| attempt.status.steps_done > step).count();
-        let is_seen = !self.lesson.scenario.spec().is_prediction(step) || is_half(done);
+        let spec = self.lesson.scenario.spec();
+        let has_seen = |attempt: &&SeatAttempt| match spec.is_narrated() {
+            true => standing::step_of(attempt) > step || attempt.status.is_finished,
+            false => attempt.status.steps_done > step,
+        };
+        let is_seen = !(spec.is_prediction(step) || spec.is_narrated())
+            || is_half(self.attempts(class).filter(has_seen).count());
         // At their own pace there may always be somebody who has the question still to come.
         let is_settled = self.lesson.is_exam()
             || class.rules.pace == Pace::Teacher
-                && spread.answered() == self.seats.len()
+                && self.choices(class, step).len() == self.seats.len()
                 && is_seen;
         Some(spread.html(is_settled, language))
     }

@@ -2,7 +2,7 @@
 
 use podlab_app::locale::Locale;
 use podlab_app::plain::why::blocks;
-use podlab_app::why::{Reader, slip_note};
+use podlab_app::why::{Reader, row};
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::{Overwritten, Slip};
 use podlab_import::as_written::{Preparation, Way};
@@ -89,7 +89,7 @@ fn overwritten(folder: &AppliedFolder<'_>, lost: &Overwritten, locale: &Locale) 
 fn notes(folder: &AppliedFolder<'_>, slips: &[Slip], locale: &Locale) -> Vec<String> {
     let run = &folder.run;
     let reader = Reader { cluster: run.cluster(), locale, arrived_at: run.lesson().arrived_at() };
-    let rows = slip_note::rows(slips, locale).into_iter();
+    let rows = row::of_slips(slips, locale).into_iter();
     rows.flat_map(|row| blocks(&reader, row)).map(|block| block.to_string()).collect()
 }
 

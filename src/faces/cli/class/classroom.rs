@@ -397,6 +397,8 @@ fn open_teacher_app_on_enter(
     let mut teach = Command::new(std::env::current_exe()?);
     teach.args(["teach", address, "--fingerprint", fingerprint, "--lang", language.tag()]);
     teach.env("PODLAB_TEACHER_SECRET", secret);
+    #[cfg(unix)]
+    teach.args(["--parent", &std::process::id().to_string()]);
 
     let open_on_enter = move || {
         for _ in io::stdin().lines().map_while(Result::ok) {

@@ -8,7 +8,7 @@ use podlab_class_server::secret::{SECRET_LENGTH, random_number};
 use podlab_classroom::protocol::normalized;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_scenario::LanguageTag;
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
@@ -114,7 +114,7 @@ pub fn join(
         play::run_on_terminal(&mut app)?;
     }
 
-    sync_while(&mut app, App::has_unsent_inputs);
+    sync_while(&mut app, |app| app.has_unsent_inputs());
     if network_error.is_rejected() {
         writeln!(
             out,
@@ -155,7 +155,7 @@ fn set_aside_if_damaged(path: &Path) -> std::io::Result<()> {
 }
 
 /// Exchanges with the class while `is_pending` holds, for five seconds at most.
-fn sync_while(app: &mut App, is_pending: impl Fn(&App) -> bool) {
+fn sync_while(app: &mut TerminalApp, is_pending: impl Fn(&TerminalApp) -> bool) {
     for _ in 0..500 {
         app.sync_class(0);
         if !is_pending(app) {

@@ -8,6 +8,8 @@ use anyhow::{Result, ensure};
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
+use podlab_scenario::catalog;
+use podlab_scenario::format::Step;
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct SelectionOptions {
@@ -50,7 +52,8 @@ impl Selection {
             }
         }
 
-        let mut lessons = Vec::from_iter(named.iter().filter(|it| options.allows(it)).cloned());
+        let allowed = named.iter().filter(|lesson| options.allows(lesson));
+        let mut lessons = Vec::from_iter(allowed.map(|lesson| text_to_give(class, lesson).clone()));
         let named_count = lessons.len();
 
         // `--only` also brings back what an earlier start has taken out.
@@ -105,6 +108,20 @@ impl Selection {
         }
         remarks
     }
+}
+
+/// A built-in lesson that another release scores differently keeps the text that the class has, so
+/// that an upgrade changes no grade and no weight.
+fn text_to_give<'l>(class: &'l Class, named: &'l Arc<ClassLesson>) -> &'l Arc<ClassLesson> {
+    let Some(stored) = class.lesson_named(named.name()).map(|index| &class.lessons[index]) else {
+        return named;
+    };
+    let points = |lesson: &ClassLesson| -> u32 {
+        lesson.scenario.spec().steps.iter().map(Step::points).sum()
+    };
+    let is_built_in = catalog::has(&named.scenario)
+        || catalog::text_of(named.name()) == Some(&*named.scenario.text);
+    if is_built_in && points(stored) != points(named) { stored } else { named }
 }
 
 fn given(class: &Class) -> impl Iterator<Item = &Arc<ClassLesson>> {

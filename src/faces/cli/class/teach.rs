@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
+use podlab_app::update::demonstration;
 use serde_json::json;
 use tokio::time::timeout;
 
@@ -19,7 +20,6 @@ use podlab_classroom::recovery::Known;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::LanguageTag;
 use podlab_session::attempt::Header;
-use podlab_tui::app::demonstration;
 
 use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
@@ -40,6 +40,10 @@ pub(crate) struct Teach {
     /// `podlab replay`.
     #[arg(long, value_name = "FOLDER")]
     pub export: Option<PathBuf>,
+    /// The process of the server that has opened the app. The app ends with it.
+    #[cfg(unix)]
+    #[arg(long, hide = true)]
+    pub parent: Option<u32>,
 }
 
 pub(crate) fn teach(
@@ -73,6 +77,10 @@ pub(crate) fn teach(
     }
 
     play::needs_terminal()?;
+    #[cfg(unix)]
+    if let Some(parent) = args.parent {
+        crate::signals::end_with(parent)?;
+    }
     let mut app =
         play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
     let network_error = NetworkError::default();

@@ -4,10 +4,11 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::Duration;
 
 use axum::http::StatusCode;
+use podlab_app::model::computer::DownloadError;
+use podlab_app::model::computer::Downloader;
 
 use podlab_model::limits::BUNDLE_BYTES;
 use podlab_scenario::words::download::canonical;
-use podlab_tui::app::computer::{DownloadError, Downloader};
 
 use super::FetchOptions;
 use super::client::{self, Reach, Status};

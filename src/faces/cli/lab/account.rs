@@ -3,15 +3,13 @@
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use serde_json::{Value, json};
-
-use podlab_app::lab::chart::Chart;
-use podlab_app::lab::report::{self, Report};
-use podlab_app::lab::sections::Happening;
-use podlab_app::lab::time_chart::{Frame, Mark, TimeChart};
-use podlab_app::lab::{assumptions, headline, report_file, words};
 use podlab_app::locale::Locale;
-use podlab_app::outgoing::PrivateValues;
+use podlab_app::outcome::chart::Chart;
+use podlab_app::outcome::report::{self, Report};
+use podlab_app::outcome::sections::Happening;
+use podlab_app::outcome::time_chart::{Frame, Mark, TimeChart};
+use podlab_app::outcome::{assumptions, headline, report_file, words};
+use podlab_app::private_values::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_cluster::stand_ins;
 use podlab_engine::SimDuration;
@@ -19,6 +17,7 @@ use podlab_lab::recording::{Period, Recording};
 use podlab_lab::{Account, Comparison, Outcome, Range, Recipe, Series, production};
 use podlab_model::Kind;
 use podlab_scenario::failure::{self, Group, Plan, Target, find_object};
+use serde_json::{Value, json};
 
 use super::page::Page;
 use super::{Break, Stage, document, threads};

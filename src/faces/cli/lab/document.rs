@@ -1,13 +1,11 @@
 //! Accounts and recordings for programs. `docs/reference/failures.md` describes the fields.
 
-use serde_json::{Value, json};
-
-use podlab_app::lab::lines::Line;
-use podlab_app::lab::report::Report;
-use podlab_app::lab::results::{self, CaseText, Summary};
-use podlab_app::lab::words::{self, whole_seconds};
-use podlab_app::lab::{harms, standing, variants};
 use podlab_app::locale::Locale;
+use podlab_app::outcome::lines::Line;
+use podlab_app::outcome::report::Report;
+use podlab_app::outcome::results::{self, CaseText, Summary};
+use podlab_app::outcome::words::{self, whole_seconds};
+use podlab_app::outcome::{harms, standing, variants};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_lab::recording::{self, LaneId, Period, Phase, Recording, State, Subject, tell};
 use podlab_lab::variants::{Column, Variants};
@@ -17,6 +15,7 @@ use podlab_lab::{
 };
 use podlab_scenario::failure::Plan;
 use podlab_scenario::schedule::Deed;
+use serde_json::{Value, json};
 
 /// The last line of `podlab run`.
 pub(super) fn programme(run: &RunVerdict<'_>, locale: &Locale) -> Value {
@@ -132,18 +131,23 @@ fn item(programme: &Programme, item: &Item, locale: &Locale) -> Value {
 }
 
 fn verdict(verdict: &Verdict) -> Value {
-    let value = |figure| match figure {
+    let value = |figure: &Figure| match figure {
         Figure::Amount(amount) | Figure::Millis(amount) => json!(amount),
         Figure::Share(share) => json!(share.to_string()),
         Figure::Code(code) => json!(code),
         Figure::Flag(flag) => json!(flag),
+        Figure::Text(text) => json!(&**text),
     };
-    json!({
+    let mut fields = json!({
         "cost": verdict.cost,
-        "expected": value(verdict.expected),
-        "measured": verdict.measured.ok().map(value),
+        "expected": value(&verdict.expected),
+        "measured": verdict.measured.as_ref().ok().map(value),
         "met": verdict.is_met(),
-    })
+    });
+    if verdict.is_comparison() {
+        fields["operator"] = verdict.operator.sign().into();
+    }
+    fields
 }
 
 /// `plan` is `None` for a single fault or a command.

@@ -4,14 +4,14 @@
 use std::io::{self, Write};
 use std::sync::Arc;
 
-use podlab_app::lab::report::Sentence;
-use podlab_app::lab::report_file::{self, junit};
-use podlab_app::lab::results::{self, CaseText, Summary};
-use podlab_app::lab::sections::{self, Entry, Section};
-use podlab_app::lab::variants::Rows;
-use podlab_app::lab::{assumptions, closing, overview, variants, verdict};
 use podlab_app::locale::Locale;
-use podlab_app::outgoing::PrivateValues;
+use podlab_app::outcome::report::Sentence;
+use podlab_app::outcome::report_file::{self, junit};
+use podlab_app::outcome::results::{self, CaseText, Summary};
+use podlab_app::outcome::sections::{self, Entry, Section};
+use podlab_app::outcome::variants::{self, Rows};
+use podlab_app::outcome::{assumptions, closing, overview, verdict};
+use podlab_app::private_values::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{cut, fit, width};
 use podlab_cluster::Cluster;
@@ -29,6 +29,8 @@ use super::page::Page;
 use super::problems::Problem;
 use super::report_path::ReportPath;
 use super::{document, table, threads};
+use crate::BAD_INPUT;
+use crate::NOT_MET;
 use crate::args::{self, Format};
 use crate::console::Console;
 use crate::failure::{Failure, warn};
@@ -37,7 +39,6 @@ use crate::names;
 use crate::progress_line::Doing;
 use crate::runnable::Runnable;
 use crate::timeline::Timeline;
-use crate::{BAD_INPUT, NOT_MET};
 
 /// Plays the timeline. Returns 1 if the run fails, and 2 if a failure could not happen.
 pub(crate) fn run(
@@ -353,8 +354,13 @@ fn write_command_heading(
 }
 
 fn write_say(programme: &Programme, item: &Item, page: &mut Page<'_, '_>) -> io::Result<()> {
-    let Some(say) = results::say(page.locale, programme, item) else { return Ok(()) };
-    let text = format!("{} {say}", results::clock(item));
+    let texts =
+        [results::say, results::answered_question].map(|text| text(page.locale, programme, item));
+    let text = Vec::from_iter(texts.into_iter().flatten()).join(" ");
+    if text.is_empty() {
+        return Ok(());
+    }
+    let text = format!("{} {text}", results::clock(item));
     page.paragraph("", &[Sentence::new(text, Meaning::Accent)])?;
     page.gap()
 }
@@ -458,7 +464,13 @@ fn write_next_steps(
     } else if programme.items.is_empty() && programme.scenario.spec().variants.is_empty() {
         page.say("", Meaning::Text, &locale.text("experiment-nothing"))?;
     }
-    if !args.suggest && !runnable.is_of_manifests && suggestions::are_worthwhile(programme) {
+    // The solution of a goal has shown what helps.
+    let has_goal = programme.items.iter().any(|item| item.cue.goal.is_some());
+    if !args.suggest
+        && !runnable.is_of_manifests
+        && !has_goal
+        && suggestions::are_worthwhile(programme)
+    {
         steps.push(step("experiment-help", format!("run {place} --suggest")));
     }
     steps.push(step("experiment-watch", format!("play {place}")));

@@ -16,18 +16,17 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
-use serde_json::{Value, json};
-
-use podlab_app::lab::{report_file, words};
 use podlab_app::locale::Locale;
+use podlab_app::outcome::{report_file, words};
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
 use podlab_lab::{Secrets, production, variant};
 use podlab_scenario::experiment::is_stepless;
-use podlab_scenario::failure::{Need, Plan, PlanError, Survey};
-use podlab_scenario::{Language, Run, Scenario, assumptions, catalog, failure, run};
+use podlab_scenario::failure::{self, Need, Plan, PlanError, Survey};
+use podlab_scenario::{Language, Run, Scenario, assumptions, catalog, run};
 use podlab_session::quoted;
+use serde_json::{Value, json};
 
 use super::applied_folder::AppliedFolder;
 use super::args::{self, Format};
@@ -129,7 +128,7 @@ fn break_or_list(
         args.report.as_deref().map(ReportPath::new).transpose()?.filter(|it| it.is_junit)
     {
         return Err(report.refusal(
-            &"JUnit reports list expectations, which only experiments have; use FILE.html \
+            &"JUnit reports list expectations, which only timelines have; use FILE.html \
                 instead",
         ));
     }

@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use podlab_app::lab::report::Sentence;
-use podlab_app::lab::sections::Happening;
-use podlab_app::lab::time_chart::TimeChart;
 use podlab_app::locale::{Locale, minutes_and_seconds};
+use podlab_app::outcome::report::Sentence;
+use podlab_app::outcome::sections::Happening;
+use podlab_app::outcome::time_chart::TimeChart;
 use podlab_app::symbols::{Meaning, Symbols};
 use podlab_app::text::{fit, width};
 use podlab_engine::{SimDuration, SimTime};

@@ -2,15 +2,14 @@
 
 use std::io;
 
-use serde_json::{Value, json};
-
-use podlab_app::lab::report::Sentence;
 use podlab_app::locale::Locale;
+use podlab_app::outcome::report::Sentence;
 use podlab_app::symbols::Meaning;
 use podlab_app::why::{Answer, Reader};
 use podlab_explain::diagnosis::{Diagnosis, Subject};
 use podlab_lab::Secrets;
 use podlab_scenario::Run;
+use serde_json::{Value, json};
 
 use super::page::Page;
 use crate::applied_folder::problems_in;
@@ -53,7 +52,7 @@ impl Problem {
         let command = remedy.and_then(|remedy| Answer::command(remedy.change.as_ref()?));
         Self {
             subject: match &symptom.subject {
-                Subject::Object(key) => podlab_app::lab::words::target(key),
+                Subject::Object(key) => podlab_app::outcome::words::target(key),
                 other => other.to_string(),
             },
             explanation,

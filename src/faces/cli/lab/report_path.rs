@@ -4,9 +4,9 @@ use std::fs::{self, File};
 use std::io::{ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
-use podlab_app::lab::report_file::{self, MARK, junit};
 use podlab_app::locale::Locale;
-use podlab_app::outgoing::PrivateValues;
+use podlab_app::outcome::report_file::{self, MARK, junit};
+use podlab_app::private_values::PrivateValues;
 use podlab_model::text;
 use podlab_scenario::Language;
 

@@ -2,20 +2,19 @@
 
 use std::io::Write;
 
-use serde_json::{Value, json};
-
-use podlab_app::lab::report::Sentence;
-use podlab_app::lab::table::Table;
-use podlab_app::lab::words::{count, target as name, time};
-use podlab_app::lab::{assumptions, harms, report_file};
 use podlab_app::locale::Locale;
-use podlab_app::outgoing::PrivateValues;
+use podlab_app::outcome::report::Sentence;
+use podlab_app::outcome::table::Table;
+use podlab_app::outcome::words::{count, target as name, time};
+use podlab_app::outcome::{assumptions, harms, report_file};
+use podlab_app::private_values::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_lab::production::{self, FAILURES, RATE};
 use podlab_lab::{Account, HarmKind, LabError};
 use podlab_model::ObjectKey;
+use serde_json::{Value, json};
 
 use super::document::with_costs;
 use super::page::Page;

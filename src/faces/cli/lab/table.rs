@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use podlab_app::lab::closing::{Row, UNKNOWN, rows};
+use podlab_app::outcome::closing::{Row, UNKNOWN, rows};
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_lab::Programme;

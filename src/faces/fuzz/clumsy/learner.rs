@@ -1,10 +1,12 @@
 //! Somebody at the first terminal of a session, who sees what the app would show. Nothing is drawn.
 
 use podlab_app::context::Context;
+use podlab_app::context::Medium;
 use podlab_app::guidance::task::{Next, Task};
 use podlab_app::guidance::{shortcut, story_commands};
 use podlab_app::locale::Locale;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::screen_name::Sight;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::command_line;
 use podlab_app::state::lesson_list::LessonList;
@@ -65,6 +67,9 @@ impl Learner {
             active: Some(&self.active),
             class: None,
             front: ScreenName::Prompt,
+            sight: Sight::default(),
+            rows: 20,
+            medium: Medium::Terminal,
         }
     }
 

@@ -5,8 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_app::screen_name::ScreenName;
-use podlab_app::state::attempts::Opening;
+use podlab_app::App;
 use podlab_app::symbols::Meaning;
 use podlab_scenario::goal::{Breakdown, Part, PartValue};
 use podlab_scenario::host::RunningHost;
@@ -53,9 +52,9 @@ impl AuthorPane {
     }
 
     /// Replays the open session in a new version of its scenario, or shows why that is not possible.
-    pub(super) fn reload(&mut self, ui: &mut Ui, scenario: Result<Scenario, String>) {
-        let Some(active) = &ui.active else { return };
-        ui.is_dirty = true;
+    pub(super) fn reload(&mut self, app: &mut App, scenario: Result<Scenario, String>) {
+        let Some(active) = &app.active else { return };
+        app.is_dirty = true;
 
         let old = &active.session;
         let session = match scenario.and_then(|scenario| old.reloaded(&scenario)) {
@@ -67,22 +66,11 @@ impl AuthorPane {
         };
         *self = Self::new(self.mode, session.scenario(), Some(self));
 
-        // The view, and what the author is typing, survive the reload.
-        let view = ui.stack.view();
-        let is_typing = matches!(ui.stack.front().name(), ScreenName::Prompt | ScreenName::Editor);
-        let typing = if is_typing { ui.stack.pop() } else { None };
-        ui.attach(session, Opening::New);
-        ui.show(view);
-        if let Some(screen) = typing {
-            ui.stack.push(screen);
-        }
-
-        ui.notifier.dismiss();
-        ui.settle();
+        app.attach_reloaded(session);
     }
 
     /// Returns what is left of `area` for the app.
-    pub(super) fn draw(&self, ui: &Ui, area: Rect, buffer: &mut Buffer) -> Rect {
+    pub(super) fn draw(&self, ui: &Ui<'_>, area: Rect, buffer: &mut Buffer) -> Rect {
         let Some(session) = ui.session() else { return area };
         let lesson = session.lesson();
         let columns = usize::from(area.width.saturating_sub(2)).max(1);
@@ -122,7 +110,7 @@ impl AuthorPane {
         Rect { height: area.height - height, ..area }
     }
 
-    fn problem_lines(&self, ui: &Ui, columns: usize) -> Vec<Line<'static>> {
+    fn problem_lines(&self, ui: &Ui<'_>, columns: usize) -> Vec<Line<'static>> {
         let trouble = ui.session().and_then(|it| step_scripts::troubles(it.lesson()).first());
         let (message, meaning) = match (&self.load_error, &self.finding) {
             (Some(error), _) => {
@@ -161,7 +149,7 @@ fn worst_finding(scenario: &Scenario) -> Option<(String, Meaning)> {
     Some((text, meaning))
 }
 
-fn part_line(ui: &Ui, part: &Part<'_>, columns: usize) -> Line<'static> {
+fn part_line(ui: &Ui<'_>, part: &Part<'_>, columns: usize) -> Line<'static> {
     let (value, meaning) = match &part.value {
         PartValue::Missing => (ui.locale.text("author-missing"), Meaning::Warning),
         PartValue::Share { matching, total } => {

@@ -1,10 +1,13 @@
 //! Events that arrive together. The console of Windows, and terminals without bracketed paste, send
 //! a paste as keys.
 
+use podlab_app::App;
 use podlab_app::key::KeyCode;
+use podlab_app::screen_name::ScreenName;
+use podlab_app::state::terminals::Terminals;
+use podlab_terminal::Terminal;
 
 use crate::event::Event;
-use crate::screen::PastedKeys;
 
 /// From this length on, text is inserted as a whole even if it is one line: each key costs as much
 /// as the text is long.
@@ -33,8 +36,8 @@ fn text_at_start(events: &[Event], pasted: PastedKeys) -> String {
 
     match pasted {
         PastedKeys::None => String::new(),
-        // In an empty prompt these two are commands.
-        PastedKeys::Line if matches!(letters.peek(), Some(' ' | ';')) => String::new(),
+        // At an empty prompt these two are keys of the app.
+        PastedKeys::Line if matches!(letters.peek(), Some(' ' | '?')) => String::new(),
         PastedKeys::Line => letters.take_while(|letter| !letter.is_control()).collect(),
         PastedKeys::Lines => letters.collect(),
     }
@@ -52,4 +55,39 @@ fn letter(event: &Event) -> Option<char> {
         KeyCode::Tab => Some('\t'),
         _ => None,
     }
+}
+
+/// Which keys of a burst are one paste.
+#[derive(Clone, Copy)]
+pub(super) enum PastedKeys {
+    None,
+    /// Characters. Enter and tab stay keys.
+    Line,
+    Lines,
+}
+
+/// Several lines are one paste in an editor, which would indent them.
+pub(super) fn pasted_keys(app: &App) -> PastedKeys {
+    let front = app.workspace.front();
+    let terminal = app.active.as_ref().and_then(Terminals::terminal);
+    match terminal.filter(|it| front == ScreenName::Prompt && it.is_full_screen()) {
+        Some(terminal) if is_asking(terminal) => PastedKeys::None,
+        Some(_) => PastedKeys::Lines,
+        None if front.takes_text() => PastedKeys::Line,
+        None => PastedKeys::None,
+    }
+}
+
+/// Whether the cursor is in the last row, where vim asks, or in the reversed bar of nano. Keys pile up
+/// while the app is busy, and of a paste such a prompt would keep only the first line.
+fn is_asking(terminal: &Terminal) -> bool {
+    let (screen, (_, row)) = (terminal.screen(), terminal.screen_cursor());
+    let is_in_bar = screen.get(usize::from(row)).is_some_and(|line| {
+        // The number of a line is reversed too, but has no letters.
+        let pieces = line.pieces(0..line.text().len());
+        pieces
+            .first()
+            .is_some_and(|(text, style)| style.is_reversed && text.contains(char::is_alphabetic))
+    });
+    is_in_bar || row + 1 == terminal.size().1
 }

@@ -5,77 +5,69 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
-use podlab_app::action::{Action, ClassCommand};
+use podlab_app::App;
 use podlab_app::class::{Role, blackboard};
-use podlab_app::guidance::keys;
-use podlab_app::screen_name::ScreenName;
-use podlab_app::state::preferences::Keyboard;
+use podlab_app::command::Command;
+use podlab_app::command::class::ClassCommand;
+use podlab_app::model::workspace::LESSON_DEPTH;
+use podlab_app::screen::open::OpenScreen;
+use podlab_app::screen_name::{Focus, ScreenName};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 
 use super::layout::Layout;
-use super::screen_stack::LESSON_DEPTH;
 use super::ui::Ui;
 use super::views;
-use crate::hit::HitAreas;
+use crate::hit::{HitAreas, Zone};
+use crate::memory::Prompt;
 use crate::screen::home::preview;
-use crate::screen::prompt::Prompt;
-use crate::screen::{Cover, Screen, panes};
+use crate::screen::open::drawing;
+use crate::screen::{Cover, panes};
 use crate::screen_context::ScreenContext;
-use crate::widget::{event_strip, footer, key_sheet, shared_screen, task_bar, text};
+use crate::widget::{footer, shared_screen, task_bar, text};
 
 const CLASS_ROWS_MAX: usize = 5;
+const MESSAGE_ROWS_MAX: usize = 3;
 
-/// Returns the position of the text cursor.
-pub(super) fn draw(
-    ui: &mut Ui,
-    area: Rect,
-    buffer: &mut Buffer,
-    hits: &mut HitAreas,
-) -> Option<Position> {
-    // Clicks and keys are judged by the area of the last frame.
-    ui.area = draw_class(ui, draw_not_saved(ui, area, buffer), buffer, hits)?;
-    ui.class_rows = area.height - ui.area.height;
-    if let Some(loading) = &ui.loading {
+/// What a frame has come to.
+pub(super) struct Drawn {
+    /// What the bars of a class, or about unsaved work, have left. `None` below a shared screen.
+    pub(super) area: Option<Rect>,
+    pub(super) cursor: Option<Position>,
+}
+
+/// `ui.area` is the whole terminal.
+pub(super) fn draw(ui: &Ui<'_>, buffer: &mut Buffer, hits: &mut HitAreas) -> Drawn {
+    let area = draw_class(ui, draw_not_saved(ui, ui.area, buffer), buffer, hits);
+    let cursor = area.and_then(|area| {
+        let ui = &Ui { area, ..*ui };
+        let Some(loading) = &ui.loading else { return draw_app(ui, buffer, hits) };
         draw_loading(ui, loading.percent(), buffer);
-        return None;
-    }
+        None
+    });
+    Drawn { area, cursor }
+}
 
-    let cursor = draw_app(ui, buffer, hits);
-    ui.preview.set_place(ui.preview_place().is_some());
-
-    if let Some(link) = &mut ui.class
+/// Gives the class what the teacher's terminal shows, if they share it.
+pub(super) fn share(app: &mut App, area: Rect, buffer: &Buffer) {
+    if let Some(link) = &mut app.class
         && let Role::Teacher(teacher) = &mut link.role
         && let Some(sharing) = &mut teacher.sharing
     {
         // Without a session, the teacher sees the list of participants and its menus.
-        sharing.is_private = ui.active.is_none()
-            || ui.stack.screens().iter().any(|screen| screen.lists_participants());
+        sharing.is_private = app.active.is_none()
+            || app.workspace.screens().iter().any(|screen| screen.lists_participants());
         sharing.drawn = if sharing.is_private {
-            shared_screen::notice(&ui.locale.text("class-sharing-soon"))
+            shared_screen::notice(&app.locale.text("class-sharing-soon"))
         } else {
-            shared_screen::capture(ui.area, buffer)
+            shared_screen::capture(area, buffer)
         };
     }
-    cursor
-}
-
-/// The frame as it is now, for a click. Events that arrive together have no frame between them.
-pub(super) fn redraw(ui: &Ui) -> (Buffer, HitAreas) {
-    let area = Rect { height: ui.area.height + ui.class_rows, ..ui.area };
-    let mut buffer = Buffer::empty(area);
-    let mut hits = HitAreas::default();
-
-    let area = draw_not_saved(ui, area, &mut buffer);
-    if draw_class(ui, area, &mut buffer, &mut hits).is_some() {
-        draw_app(ui, &mut buffer, &mut hits);
-    }
-    (buffer, hits)
 }
 
 /// Draws a bar for as long as work is not saved; returns the area that is left.
-fn draw_not_saved(ui: &Ui, area: Rect, buffer: &mut Buffer) -> Rect {
+fn draw_not_saved(ui: &Ui<'_>, area: Rect, buffer: &mut Buffer) -> Rect {
     if ui.save_error().is_none() {
         return area;
     }
@@ -89,7 +81,7 @@ fn draw_not_saved(ui: &Ui, area: Rect, buffer: &mut Buffer) -> Rect {
 
 /// Draws the bar of the class; returns the area that is left for the app, or `None` if the
 /// teacher's screen has taken it.
-fn draw_class(ui: &Ui, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Rect> {
+fn draw_class(ui: &Ui<'_>, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Rect> {
     let Some(link) = &ui.class else { return Some(area) };
     let mut status = blackboard::lines(link, &ui.locale);
     status.extend(link.status(&ui.locale, ui.session()));
@@ -112,8 +104,8 @@ fn draw_class(ui: &Ui, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) -> 
         text::put_at(buffer, area, (0, rest.height), &row, style);
     }
     let bar = Rect { y: rest.bottom(), height: area.height - rest.height, ..area };
-    if !ui.stack.front().name().is_menu() {
-        hits.add(bar, Target::AppButton(Action::Class(ClassCommand::Menu)));
+    if !ui.workspace.front().is_menu() {
+        hits.add(bar, Target::Key(Command::Class(ClassCommand::Menu)));
     }
 
     match &link.role {
@@ -128,14 +120,14 @@ fn draw_class(ui: &Ui, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas) -> 
     }
 }
 
-fn draw_loading(ui: &Ui, percent: u64, buffer: &mut Buffer) {
+fn draw_loading(ui: &Ui<'_>, percent: u64, buffer: &mut Buffer) {
     let line = ui.locale.with("attempt-loading", &[("percent", percent.into())]);
     let column = ui.area.width.saturating_sub(text::width(&line) as u16) / 2;
     let middle = (column, ui.area.height / 2);
     text::put_at(buffer, ui.area, middle, &line, ui.theme.style(Meaning::Accent));
 }
 
-fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Position> {
+fn draw_app(ui: &Ui<'_>, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Position> {
     let area = ui.area;
     if area.width < 20 || area.height < 8 {
         let style = ui.theme.style(Meaning::Warning);
@@ -144,13 +136,14 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
     }
 
     let layout = ui.layout();
-    let context = ui.context_in(layout.body, ui.stack.front().name());
-    let screens = ui.stack.screens();
+    let context = ui.context_in(layout.body, ui.workspace.front());
+    let screens = ui.workspace.screens();
 
     // Boxes and lines of input lie over the task and the shell too.
-    let is_box =
-        |screen: &dyn Screen| matches!(screen.cover(&context), Cover::Box { .. } | Cover::Line);
-    let boxes = screens.iter().rposition(|screen| !is_box(screen.as_ref())).map_or(0, |at| at + 1);
+    let is_box = |screen: &OpenScreen| {
+        matches!(drawing(screen).cover(&context), Cover::Box { .. } | Cover::Line | Cover::Sheet)
+    };
+    let boxes = screens.iter().rposition(|screen| !is_box(screen)).map_or(0, |at| at + 1);
 
     let mut cursor = None;
     for depth in visible(ui, layout, &context, boxes) {
@@ -159,11 +152,7 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
     if ui.active.is_some() {
         hits.begin_screen(None);
         hits.seen.body = layout.kept;
-        let event = Rect { height: layout.event_rows, ..layout.task }.intersection(layout.task);
-        let task =
-            Rect { y: event.bottom(), height: layout.task.height - event.height, ..layout.task };
-        event_strip::paint(&context, event, buffer);
-        task_bar::paint(&context, task, buffer, hits);
+        task_bar::paint(&context, layout.task, buffer, hits);
         views::header(ui).paint(&context, layout.header, buffer, hits);
         cursor = draw_shell(ui, layout, &context, buffer, hits).or(cursor);
     }
@@ -177,18 +166,18 @@ fn draw_app(ui: &Ui, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Positio
 }
 
 /// The depths of those of the first `count` screens that can be seen, without the shell.
-fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -> Vec<usize> {
+fn visible(ui: &Ui<'_>, layout: Layout, context: &ScreenContext<'_>, count: usize) -> Vec<usize> {
     if context.is_beside_program() {
         let task = panes::has_reference_beside_task(context).then_some(LESSON_DEPTH);
-        let depths = task.into_iter().chain([ui.stack.story_depth()]);
+        let depths = task.into_iter().chain([ui.workspace.story_depth()]);
         return depths.filter(|_| !layout.body.is_empty()).collect();
     }
 
     let mut covered: Vec<Rect> = Vec::new();
     let mut depths = Vec::new();
     let mut why = Rect::ZERO;
-    for (depth, screen) in ui.stack.screens()[..count].iter().enumerate().rev() {
-        let area = layout.area_of(screen.as_ref(), context);
+    for (depth, screen) in ui.workspace.screens()[..count].iter().enumerate().rev() {
+        let area = layout.area_of(screen, context);
         let is_hidden = area.is_empty() || covered.iter().any(|it| it.union(area) == *it);
         let is_home_behind = depth == 0 && ui.active.is_some();
         // Half a table is of no use beside the answer of *why*, so the picture takes its place.
@@ -197,7 +186,7 @@ fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -
             why = area;
         }
 
-        if !is_hidden && !is_home_behind && !is_cut && screen.name() != ScreenName::Prompt {
+        if !is_hidden && !is_home_behind && !is_cut {
             covered.push(area);
             depths.insert(0, depth);
         }
@@ -205,51 +194,50 @@ fn visible(ui: &Ui, layout: Layout, context: &ScreenContext<'_>, count: usize) -
     depths
 }
 
-pub(super) fn draw_screen(
-    ui: &Ui,
+fn draw_screen(
+    ui: &Ui<'_>,
     layout: Layout,
     context: &ScreenContext<'_>,
     depth: usize,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) -> Option<Position> {
-    let screens = ui.stack.screens();
-    let screen = screens[depth].as_ref();
+    let screens = ui.workspace.screens();
+    let screen = &screens[depth];
     let body = layout.area_of(screen, context);
-    let is_front = depth + 1 == screens.len();
+    let is_front = depth >= ui.workspace.top_depth() && context.front != ScreenName::Prompt;
     let own = ScreenContext { body, is_front, ..*context };
 
     // The picture is not worked out behind another view.
     let halves = panes::halves(context, body);
-    let mut later = screens[depth + 1..].iter().filter(|it| it.cover(context) == Cover::Whole);
+    let mut later =
+        screens[depth + 1..].iter().filter(|it| drawing(it).cover(context) == Cover::Whole);
     let is_half = screen.name() == ScreenName::Lesson
-        && !context.is_on_page()
-        && later.any(|it| Some(layout.area_of(it.as_ref(), context)) == halves.side);
+        && later.any(|it| Some(layout.area_of(it, context)) == halves.side);
     let area = if is_half { halves.story } else { body };
 
     hits.begin_screen(Some(depth));
-    match screen.cover(context) {
+    match drawing(screen).cover(context) {
         Cover::Box { .. } => hits.add(layout.middle(), Target::Outside),
         _ => Clear.render(area, buffer),
     }
     hits.add(area, Target::Pane);
-    screen.paint(&own, area, buffer, hits);
+    drawing(screen).paint(&own, area, buffer, hits);
 
-    if let Some(place) = screen.preview_place(&own, area) {
+    if let Some(place) = drawing(screen).preview_place(&own, area) {
         preview::draw(&own, &ui.preview, place.area, buffer);
         // Whoever clicks on a cluster wants to play with it.
         let is_tour = ui.preview.shown.as_ref().is_none_or(|shown| shown.lesson().is_none());
         hits.add(
             place.area,
-            Target::Cluster(if is_tour { Action::Sandbox } else { Action::Enter }),
+            Target::Cluster(if is_tour { Command::Sandbox } else { Command::Enter }),
         );
     }
-    screen.cursor(&own, area).filter(|_| is_front)
+    drawing(screen).cursor(&own, area).filter(|_| is_front)
 }
 
-/// The shell is drawn whether it has the keyboard or not, unless the key sheet lies over it.
 fn draw_shell(
-    ui: &Ui,
+    ui: &Ui<'_>,
     layout: Layout,
     context: &ScreenContext<'_>,
     buffer: &mut Buffer,
@@ -259,39 +247,47 @@ fn draw_shell(
     if area.is_empty() {
         return None;
     }
-    if ui.preferences.keyboard == Keyboard::Sheet {
-        key_sheet::paint(context, area, buffer, hits);
-        return None;
+    hits.begin_zone(Zone::Shell);
+    let own =
+        ScreenContext { body: area, is_front: context.front == ScreenName::Prompt, ..*context };
+
+    if ui.workspace.focus() == Focus::Shell {
+        let pane = ui.memory.shell.borrow();
+        Clear.render(area, buffer);
+        hits.add(area, Target::Pane);
+        pane.paint(&own, area, buffer, hits);
+        return pane.cursor(&own, area).filter(|_| own.is_front);
     }
 
-    let screens = ui.stack.screens();
-    if let Some(depth) = screens.iter().rposition(|it| it.name() == ScreenName::Prompt) {
-        return draw_screen(ui, layout, context, depth, buffer, hits);
-    }
-
-    let idle = ScreenContext { body: area, is_front: false, ..*context };
     let is_running = ui.active.as_ref().and_then(|it| it.terminal()?.running()).is_some();
-    if super::dashboard::is_shown(ui) && !is_running {
-        crate::screen::dashboard::echo::paint(&idle, area, buffer);
-        hits.add(area, Target::Key(Action::Prompt));
-        return None;
-    }
-    Prompt::new("").paint(&idle, area, buffer, &mut HitAreas::default());
-    hits.add(area, Target::Key(Action::Prompt));
-    if panes::keeps_keyboard(context, context.front) {
+    if context.is_sandbox() && !is_running {
+        crate::screen::dashboard::echo::paint(&own, area, buffer);
+    } else {
+        Prompt::default().paint(&own, area, buffer, &mut HitAreas::default());
         buffer.set_style(area, ui.theme.style(Meaning::Gone));
     }
+    hits.add(area, Target::Key(Command::Focus(Focus::Shell)));
     None
 }
 
+/// The first line of the message, behind its symbol and wrapped to the terminal.
+fn message_rows(ui: &Ui<'_>) -> Vec<String> {
+    let Some(shown) = ui.notifier.shown() else { return Vec::new() };
+    let head = format!(" {} ", ui.theme.symbol(shown.meaning));
+    let first_line = shown.text.lines().next().unwrap_or_default();
+    let mut rows = text::hanging(&head, first_line, ui.area.width.into());
+    rows.truncate(MESSAGE_ROWS_MAX);
+    rows
+}
+
 fn draw_footer(
-    ui: &Ui,
+    ui: &Ui<'_>,
     layout: Layout,
     context: &ScreenContext<'_>,
     buffer: &mut Buffer,
     hits: &mut HitAreas,
 ) {
-    let rows = ui.notifier.rows(ui.theme, ui.area.width);
+    let rows = message_rows(ui);
 
     // A message shares the footer with help and quit. If it is too long for that, it lies above.
     let columns = layout.footer.width.saturating_sub(footer::columns_min(context));
@@ -299,12 +295,12 @@ fn draw_footer(
     let place = match rows.len() as u16 {
         _ if is_short => layout.footer,
         // The result of the dashboard stays in sight.
-        count if super::dashboard::is_shown(ui) && context.front != ScreenName::Prompt => {
+        count if context.is_sandbox() && context.front != ScreenName::Prompt => {
             let height = count.min(layout.middle().height);
             Rect { y: layout.footer.y - height, height, ..layout.footer }
         }
         // So does what the user types below it.
-        count if super::dashboard::is_shown(ui) && layout.shell.y >= layout.body.y + count => {
+        count if context.is_sandbox() && layout.shell.y >= layout.body.y + count => {
             Rect { y: layout.shell.y - count, height: count, ..layout.footer }
         }
         _ => layout.message(rows.len()),
@@ -312,18 +308,7 @@ fn draw_footer(
     let message = ui.notifier.shown().map(|shown| (place, shown.meaning));
 
     if message.is_none_or(|(area, _)| area != layout.footer) {
-        let front = context.front;
-        let keys = match context.active {
-            Some(_) if ui.preferences.keyboard == Keyboard::Sheet => keys::below_sheet(context),
-            Some(active)
-                if front == ScreenName::Prompt || !panes::keeps_keyboard(context, front) =>
-            {
-                keys::at_prompt(context, active, &hits.seen)
-            }
-            _ if front == ScreenName::Failures => keys::of_failures(context, &hits.seen),
-            _ if let Some(keys) = ui.stack.front().footer_keys(context) => keys,
-            _ => keys::of_screen(context, front),
-        };
+        let keys = podlab_app::keys::footer::keys(context, ui.workspace.top().footer(), &hits.seen);
         footer::paint(context, keys, layout.footer, buffer, hits);
     }
 

@@ -3,35 +3,36 @@
 
 use ratatui::layout::Rect;
 
-use podlab_app::dashboard;
-use podlab_app::guidance::summary;
-use podlab_app::lab::state::Shown;
-use podlab_app::screen_name::ScreenName;
-use podlab_app::state::active_session::ActiveSession;
-use podlab_app::state::preferences::Keyboard;
+use podlab_app::guidance::{summary, timed_event};
+use podlab_app::model::workspace::Workspace;
+use podlab_app::screen::open::OpenScreen;
+use podlab_app::screen_name::{Focus, ScreenName};
 use podlab_app::state::terminals::Terminals;
 use podlab_app::target::Body;
 use podlab_terminal::{ShellState, Terminal};
 
-use super::screen_stack::ScreenStack;
-use crate::cells;
-use crate::screen::panes::{self, Halves};
+use crate::screen::open::drawing;
+use crate::screen::panes::{self, Halves, split_below};
 use crate::screen::room::{self, SHELL_ROWS_MIN};
-use crate::screen::{BESIDE_MIN, Cover, Screen, prompt, tasks};
+use crate::screen::{BESIDE_MIN, Cover, FRAMED_COLUMNS_MIN, prompt, tasks};
 use crate::screen_context::ScreenContext;
-use crate::widget::{event_strip, task_bar};
+use crate::widget::task_bar;
 
-/// The screens with tables and frames need an area of this size.
-const FRAMED_COLUMNS_MIN: u16 = 78;
+/// The screens with tables and frames need this many rows.
 const FRAMED_ROWS_MIN: u16 = 18;
 /// The rows that the story keeps above the shell.
 const BODY_ROWS_MIN: u16 = 3;
-/// Below an account, until the first command.
+/// Below a challenge, until the first command.
 const UNUSED_SHELL_ROWS: u16 = 3;
+const IDLE_SHELL_LOAN: u16 = 3;
 /// Fewer rows show too little of a story or a picture, so a long output takes them too.
 const SHORTENED_BODY_ROWS_MIN: u16 = 8;
 /// The task of an exam takes its rows from an editor below it, down to this many. The rest scrolls.
 const EDITOR_ROWS_MIN: u16 = 9;
+
+/// The key sheet takes about half of the screen, so that the cluster stays in sight.
+const SHEET_ROWS_MIN: u16 = 11;
+const SHEET_ROWS_MAX: u16 = 17;
 
 /// Below the dashboard, the shell has two rows at 24 and three at 36.
 const DASHBOARD_ROWS_PER_SHELL_ROW: u16 = 12;
@@ -41,11 +42,10 @@ const RUNNING_ROWS: u16 = 5;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Layout {
     pub(super) header: Rect,
-    /// The story and the picture, or the screen that takes their place.
+    /// The [panes](panes::Panes) of the guide and the cluster, or the screen that takes their place.
     pub(crate) body: Rect,
     pub(crate) task: Rect,
-    /// So many of the first rows of `task` show the failure that the step has released.
-    pub(super) event_rows: u16,
+
     /// Empty while a screen needs its rows.
     pub(crate) shell: Rect,
     pub(super) footer: Rect,
@@ -57,17 +57,9 @@ pub(crate) struct Layout {
 
 impl Layout {
     /// `context.body` is the whole terminal.
-    pub(super) fn of(context: &ScreenContext<'_>, stack: &ScreenStack) -> Self {
+    pub(super) fn of(context: &ScreenContext<'_>, workspace: &Workspace) -> Self {
         let loan = context.active.and_then(|active| active.view().long_output.loan);
         let borrowed = loan.map_or(0, |loan| loan.rows);
-
-        // A page measures the output itself, and its story stays beside the shell.
-        if let Some(page) = context.preferences().page {
-            let (body, shell) = (cells::area(page.side), cells::area(page.shell));
-            let footer = Rect { y: body.bottom(), height: 0, ..body };
-            let kept = if outgrows(borrowed, shell) { Body::Shortened } else { Body::Whole };
-            return Self { body, shell, footer, kept, ..Self::default() };
-        }
 
         let area = context.body;
         let Some(active) = context.active else {
@@ -75,44 +67,38 @@ impl Layout {
             return Self { body, footer, ..Self::default() };
         };
 
-        // A box in front does not move what is behind it.
-        let is_pane = |cover| !matches!(cover, Cover::Box { .. } | Cover::Line);
-        let mut screens = stack.screens().iter().map(Box::as_ref);
-        let top = screens.rfind(|screen| is_pane(screen.cover(context))).unwrap_or(stack.front());
-        if dashboard::is_shown(active) {
-            return Self::of_dashboard(context, top.name() == ScreenName::Prompt, borrowed);
-        }
-        if top.name() == ScreenName::Prompt {
-            let layout = Self::around_terminal(context, active.terminal()).lending(borrowed);
+        if workspace.focus() == Focus::Shell {
+            let layout = Self::around_terminal(context, active.terminal());
+            let layout = match context.is_sandbox() && !has_open_goal(context) {
+                true => layout.covering(active.terminal(), borrowed),
+                false => layout.lending(borrowed),
+            };
             return Self { has_line_in_shell: true, ..layout };
         }
 
+        // A box in front does not move what is behind it.
+        let mut names = workspace.screens().iter().map(|screen| screen.name());
+        let top = names.rfind(|name| !name.is_overlay()).unwrap_or(ScreenName::Lesson);
         let usual = Self::usual(context);
-        let is_low = usual.body.height < FRAMED_ROWS_MIN
-            || matches!(top.name(), ScreenName::Tasks | ScreenName::Failures);
-        match is_low && panes::keeps_keyboard(context, top.name()) {
+        let is_low = usual.body.height < FRAMED_ROWS_MIN || top == ScreenName::Tasks;
+        match is_low && panes::needs_no_shell(context, top) {
+            _ if context.is_sandbox() => usual,
             true => usual.tall(),
             false => usual.lending(borrowed),
         }
     }
 
-    /// The dashboard never moves. Output that needs more rows lies over its result.
-    fn of_dashboard(context: &ScreenContext<'_>, has_shell_focus: bool, borrowed: u16) -> Self {
-        if !has_shell_focus {
-            return Self::usual(context);
-        }
-
-        let terminal = context.active.and_then(ActiveSession::terminal);
-        let layout = Self { has_line_in_shell: true, ..Self::around_terminal(context, terminal) };
+    /// Without a story, the cluster never moves. Output that needs more rows lies over the status.
+    fn covering(self, terminal: Option<&Terminal>, borrowed: u16) -> Self {
         let is_running = terminal.is_some_and(|it| {
             it.running().is_some() || it.shell_state() == ShellState::Continuation
         });
         let rows =
-            if is_running { borrowed.max(layout.shell.height + RUNNING_ROWS) } else { borrowed };
-        if rows <= layout.shell.height {
-            return layout;
+            if is_running { borrowed.max(self.shell.height + RUNNING_ROWS) } else { borrowed };
+        if rows <= self.shell.height {
+            return self;
         }
-        Self { shell: split_below(layout.middle(), rows).1, kept: Body::Shortened, ..layout }
+        Self { shell: split_below(self.middle(), rows).1, kept: Body::Shortened, ..self }
     }
 
     /// The layout while the shell has the keyboard and shows this terminal.
@@ -124,7 +110,7 @@ impl Layout {
         let tall = usual.tall();
 
         let cover = match prompt::cover(context, terminal) {
-            Cover::Beside if context.active.is_some_and(dashboard::is_shown) => Cover::Whole,
+            Cover::Beside if context.is_sandbox() => Cover::Whole,
             cover => cover,
         };
         match cover {
@@ -149,53 +135,13 @@ impl Layout {
         let area = context.body;
         let (header, rest) = split_below(area, area.height.saturating_sub(1));
         let (rest, footer) = split_below(rest, 1);
-        if context.active.is_some_and(dashboard::is_shown) {
-            let preferences = context.preferences();
-            let rows = match preferences.has_chosen_shell_rows() {
-                true => preferences.shell_rows(area.height),
-                false => (area.height / DASHBOARD_ROWS_PER_SHELL_ROW).clamp(2, 4),
-            };
-            let (body, shell) =
-                split_below(rest, rows.min(rest.height.saturating_sub(BODY_ROWS_MIN)));
-            return Self {
-                header,
-                body,
-                task: Rect { height: 0, ..shell },
-                shell,
-                footer,
-                ..Self::default()
-            };
-        }
+        let task_rows = if context.is_sandbox() { 0 } else { task_bar::rows(context, area.width) };
+        let (body, task) = split_below(rest, task_rows.min(rest.height / 3));
 
-        let lab = panes::shown_lab(context);
-        let has_task =
-            lab.is_none() || context.session().is_some_and(|it| !it.lesson().is_sandbox());
-        let has_event = has_task && rest.height >= FRAMED_ROWS_MIN;
-        let event_rows = if has_event { event_strip::rows(context) } else { 0 };
-        let task_rows = event_rows
-            + if has_task { task_bar::rows(context, area.width).min(rest.height / 3) } else { 0 };
-        let (body, task) = split_below(rest, task_rows);
-
-        let preferences = context.preferences();
-        let share = preferences.shell_rows(area.height);
-        let long_task = task_rows.saturating_sub(task_bar::ROWS_MIN);
-        let wanted = match room::of_story(context, body.as_size()) {
-            _ if context.active.is_some_and(|active| active.view().is_enlarged) => 0,
-            _ if preferences.has_chosen_shell_rows() => share,
-            // An account is read more than the shell is.
-            _ if lab == Some(Shown::Account) => (share * 2 / 3).saturating_sub(long_task),
-            Some(story) => body.height.saturating_sub(story.rows),
-            None => share.saturating_sub(long_task),
-        };
-        let is_unused = lab == Some(Shown::Account)
-            && preferences.keyboard == Keyboard::Shell
-            && !preferences.has_chosen_shell_rows()
-            && context.active.is_some_and(|it| it.commands().next().is_none());
-        let least = if summary::is_shown(context) { UNUSED_SHELL_ROWS } else { SHELL_ROWS_MIN };
-        let shell_rows = if is_unused { UNUSED_SHELL_ROWS } else { wanted.max(least) };
+        let rows = shell_rows(context, body, task.height);
         let shell = Rect { y: footer.y, height: 0, ..area };
-        Self { header, body, task, event_rows, shell, footer, ..Self::default() }
-            .with_shell_rows(shell_rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
+        Self { header, body, task, shell, footer, ..Self::default() }
+            .with_shell_rows(rows.min(body.height.saturating_sub(BODY_ROWS_MIN)))
     }
 
     /// The shell gets these rows if it has fewer. The task stays in sight.
@@ -241,30 +187,77 @@ impl Layout {
     }
 
     /// The part of the terminal that a screen covers.
-    pub(super) fn area_of(self, screen: &dyn Screen, context: &ScreenContext<'_>) -> Rect {
+    pub(super) fn area_of(self, screen: &OpenScreen, context: &ScreenContext<'_>) -> Rect {
         let body = self.body;
         let halves = || panes::halves(context, body);
 
-        match (screen.name(), screen.cover(context)) {
-            (ScreenName::Prompt, _) => self.shell,
+        match (screen.name(), drawing(screen).cover(context)) {
+            (_, Cover::Sheet) => {
+                split_below(
+                    self.middle(),
+                    (self.middle().height / 2).clamp(SHEET_ROWS_MIN, SHEET_ROWS_MAX),
+                )
+                .1
+            }
             (_, Cover::Box { width, height }) => centred(self.middle(), width, height),
             (_, Cover::Line) if self.has_line_in_shell => split_below(self.shell, 1).1,
             (_, Cover::Line) => split_below(body, 1).1,
             (_, Cover::Bottom(rows)) => split_below(body, rows).1,
             (ScreenName::Lesson | ScreenName::Tasks, _) => body,
-            _ if context.active.is_none_or(dashboard::is_shown) => body,
+            _ if context.active.is_none() || context.is_sandbox() => body,
             (ScreenName::Reference, _) if panes::has_reference_beside_task(context) => {
                 halves().side.unwrap_or_else(|| below_task(context, body))
             }
             (name, _) if name.replaces_story() => halves().story,
-            (ScreenName::Load, _) if panes::chart_covers_story(context, body) => body,
             (name, _) => match halves() {
-                Halves { side: Some(side), .. } if panes::is_beside_story(name) => side,
+                Halves { side: Some(side), .. } if name.is_beside_story() => side,
                 Halves { side: Some(side), .. } if side.width >= FRAMED_COLUMNS_MIN => side,
                 _ => body,
             },
         }
     }
+}
+
+/// The rows of the shell at rest. `body` is what it shares with the guide and the cluster.
+fn shell_rows(context: &ScreenContext<'_>, body: Rect, task_rows: u16) -> u16 {
+    let (preferences, height) = (context.preferences(), context.body.height);
+    let (share, is_chosen) = (preferences.shell_rows(height), preferences.has_chosen_shell_rows());
+    if context.is_sandbox() {
+        let usual = (height / DASHBOARD_ROWS_PER_SHELL_ROW).clamp(2, 4);
+        let least = if has_open_goal(context) { SHELL_ROWS_MIN } else { 0 };
+        return if is_chosen { share } else { usual.max(least) };
+    }
+
+    // A challenge is read more than the shell is.
+    let has_challenge = context.shows_challenge() && !is_chosen;
+    if has_challenge && context.active.is_some_and(|active| active.commands().next().is_none()) {
+        return UNUSED_SHELL_ROWS;
+    }
+    let long_task = task_rows.saturating_sub(task_bar::ROWS_MIN);
+    let wanted = match room::of_story(context, body.as_size()) {
+        _ if context.active.is_some_and(|active| active.view().is_enlarged) => 0,
+        _ if is_chosen => share,
+        _ if has_challenge => (share * 2 / 3).saturating_sub(long_task),
+        Some(story) => body.height.saturating_sub(story.rows),
+        None => share.saturating_sub(long_task),
+    };
+    let rows =
+        wanted.max(if summary::is_shown(context) { UNUSED_SHELL_ROWS } else { SHELL_ROWS_MIN });
+    rows.saturating_sub(rows_for_status(context, rows))
+}
+
+/// The goal of a scenario is solved in the shell, and has to stay in sight meanwhile.
+fn has_open_goal(context: &ScreenContext<'_>) -> bool {
+    context.active.is_some_and(|active| active.session.lesson().awaited_goal().is_some())
+}
+
+/// What the shell leaves to the status of a lesson: a row, or most of its rows while it is idle.
+fn rows_for_status(context: &ScreenContext<'_>, shell_rows: u16) -> u16 {
+    if context.preferences().has_chosen_shell_rows() || !timed_event::shows_status(context) {
+        return 0;
+    }
+    let spare = shell_rows.saturating_sub(UNUSED_SHELL_ROWS);
+    spare.min(if context.sight.focus == Focus::Shell { 1 } else { IDLE_SHELL_LOAN })
 }
 
 /// The command's own row is not worth moving the panes for.
@@ -279,14 +272,8 @@ fn below_task(context: &ScreenContext<'_>, body: Rect) -> Rect {
     split_below(body, body.height - taken).1
 }
 
-/// What is above the last `rows` of an area, and those rows.
-fn split_below(area: Rect, rows: u16) -> (Rect, Rect) {
-    let above = Rect { height: area.height.saturating_sub(rows), ..area };
-    (above, Rect { y: above.bottom(), height: area.height - above.height, ..area })
-}
-
 /// A box with its size in percent.
-fn centred(area: Rect, width: u16, height: u16) -> Rect {
+pub(super) fn centred(area: Rect, width: u16, height: u16) -> Rect {
     // On a small terminal a large box covers everything, to save space.
     if width > 80 && area.width < 100 {
         return area;

@@ -5,14 +5,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 
-use podlab_app::action::Action;
+use podlab_app::App;
+use podlab_app::command::Command;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::{Gesture, Target};
 
 use super::selection::Selection;
-use super::ui::Ui;
-use super::{click, frame};
+use super::{Tui, click};
 use crate::event::MouseAction;
 use crate::hit::{HitArea, HitAreas};
 use crate::theme::{Surface, Theme};
@@ -51,7 +51,8 @@ impl Mouse {
     /// Returns whether the next frame may differ. `seen` are the hit areas of the last one.
     pub(super) fn handle(
         &mut self,
-        ui: &mut Ui,
+        tui: &mut Tui,
+        app: &mut App,
         action: MouseAction,
         position: Position,
         seen: &HitAreas,
@@ -60,17 +61,17 @@ impl Mouse {
         self.last_click.take_if(|last| last.position != position);
 
         match action {
-            MouseAction::Move => return hover(ui, seen, before, position),
-            MouseAction::Press => self.press(ui, position),
-            MouseAction::Drag => self.drag(ui, position),
-            MouseAction::Release => self.release(ui, position),
+            MouseAction::Move => return hover(tui, app, seen, before, position),
+            MouseAction::Press => self.press(tui, app, position),
+            MouseAction::Drag => self.drag(tui, app, position),
+            MouseAction::Release => self.release(tui, app, position),
             MouseAction::RightPress => {
-                if let Some(hit) = hit_at(ui, position) {
-                    click::open_menu(ui, &hit);
+                if let Some(hit) = hit_at(tui, app, position) {
+                    tui.perform_all(app, click::open_menu(app, &hit));
                 }
             }
-            MouseAction::WheelUp => self.wheel(ui, position, Action::WheelUp),
-            MouseAction::WheelDown => self.wheel(ui, position, Action::WheelDown),
+            MouseAction::WheelUp => self.wheel(tui, app, position, Command::WheelUp),
+            MouseAction::WheelDown => self.wheel(tui, app, position, Command::WheelDown),
         }
         true
     }
@@ -86,30 +87,30 @@ impl Mouse {
         }
     }
 
-    fn press(&mut self, ui: &mut Ui, position: Position) {
+    fn press(&mut self, tui: &mut Tui, app: &mut App, position: Position) {
         self.selection = None;
         self.held = None;
 
-        let (_, hits) = frame::redraw(ui);
+        let (_, hits) = tui.redraw(app);
         match hits.at(position) {
             Some(hit) if matches!(hit.target, Target::Time | Target::Border(_)) => {
-                ui.notifier.dismiss();
+                app.notifier.dismiss();
                 if hit.target == Target::Time {
-                    click::drag(ui, hit, position);
+                    tui.drag(app, hit, position);
                 }
                 self.held = Some(Held::Handle(hit.clone()));
             }
-            Some(hit) if !hit.target.is_text() => self.click(ui, position),
+            Some(hit) if !hit.target.is_text() => self.click(tui, app, position),
             _ => {
-                let pane = hits.pane_at(position).map_or(ui.area, |pane| pane.area);
+                let pane = hits.pane_at(position).map_or(tui.area, |pane| pane.area);
                 self.held = Some(Held::Text(Selection::new(pane, position)));
             }
         }
     }
 
-    fn drag(&mut self, ui: &mut Ui, position: Position) {
+    fn drag(&mut self, tui: &mut Tui, app: &mut App, position: Position) {
         match &mut self.held {
-            Some(Held::Handle(hit)) => click::drag(ui, hit, position),
+            Some(Held::Handle(hit)) => tui.drag(app, hit, position),
             Some(Held::Text(selection)) => {
                 selection.extend_to(position);
                 self.selection = selection.has_grown().then_some(*selection);
@@ -118,45 +119,45 @@ impl Mouse {
         }
     }
 
-    fn release(&mut self, ui: &mut Ui, position: Position) {
+    fn release(&mut self, tui: &mut Tui, app: &mut App, position: Position) {
         let Some(Held::Text(selection)) = self.held.take() else { return };
         if !selection.has_grown() {
-            return self.click(ui, position);
+            return self.click(tui, app, position);
         }
 
-        let (buffer, _) = frame::redraw(ui);
+        let (buffer, _) = tui.redraw(app);
         let text = selection.text(&buffer);
         if !text.trim().is_empty() {
             self.copied = Some(text);
-            ui.notifier.show(ui.clipboard.after_drag(&ui.locale), Meaning::Accent);
+            app.notifier.show(app.clipboard.after_drag(&app.locale), Meaning::Accent);
         }
     }
 
-    fn click(&mut self, ui: &mut Ui, position: Position) {
-        let hit = hit_at(ui, position);
-        ui.notifier.dismiss();
+    fn click(&mut self, tui: &mut Tui, app: &mut App, position: Position) {
+        let hit = hit_at(tui, app, position);
+        app.notifier.dismiss();
 
         // The first click may have moved things: a list centres its cursor, and the shell takes
         // rows from the story. The second one still means the same thing.
         if let Some(last) = self.last_click.take() {
-            let is_double = ui.is_running() && last.micros_ago < DOUBLE_CLICK_MICROS;
-            if click::repeat(ui, &last.hit, is_double) {
-                return;
+            let is_double = app.is_running() && last.micros_ago < DOUBLE_CLICK_MICROS;
+            if let Some(commands) = click::repeated(app, &last.hit, is_double) {
+                return tui.perform_all(app, commands);
             }
         }
 
         if let Some(hit) = hit {
-            click::perform(ui, &hit);
+            tui.perform_all(app, click::commands(app, &hit));
             self.last_click = Some(LastClick { position, hit, micros_ago: 0 });
         }
     }
 
-    fn wheel(&mut self, ui: &mut Ui, position: Position, direction: Action) {
+    fn wheel(&mut self, tui: &mut Tui, app: &mut App, position: Position, direction: Command) {
         self.selection = None;
         self.last_click = None;
 
-        let (_, hits) = frame::redraw(ui);
-        click::wheel(ui, hits.pane_at(position), direction);
+        let (_, hits) = tui.redraw(app);
+        tui.wheel(app, hits.pane_at(position), direction);
     }
 
     /// Marks the selected text, or else what a click would hit.
@@ -180,13 +181,19 @@ impl Mouse {
     }
 }
 
-fn hit_at(ui: &Ui, position: Position) -> Option<HitArea> {
-    let (_, hits) = frame::redraw(ui);
+fn hit_at(tui: &Tui, app: &App, position: Position) -> Option<HitArea> {
+    let (_, hits) = tui.redraw(app);
     hits.at(position).cloned()
 }
 
 /// Returns whether the mouse has come to something else.
-fn hover(ui: &mut Ui, seen: &HitAreas, before: Option<Position>, position: Position) -> bool {
+fn hover(
+    tui: &mut Tui,
+    app: &mut App,
+    seen: &HitAreas,
+    before: Option<Position>,
+    position: Position,
+) -> bool {
     let hit = seen.at(position);
     if before.and_then(|before| seen.at(before)) == hit {
         return false;
@@ -194,9 +201,9 @@ fn hover(ui: &mut Ui, seen: &HitAreas, before: Option<Position>, position: Posit
 
     // A click on a lesson opens it, so pointing at it has to show what it is about.
     if let Some(HitArea { target: Target::Choice(index), screen: Some(0), .. }) = hit
-        && ui.stack.front().name() == ScreenName::Home
+        && app.workspace.front() == ScreenName::Home
     {
-        ui.dispatch(&Action::Select(*index));
+        tui.perform(app, Command::Select(*index));
     }
     true
 }

@@ -9,12 +9,13 @@ use ratatui::layout::Rect;
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
-use podlab_app::state::preferences::Keyboard;
 use podlab_app::state::preview;
+use podlab_app::update::language;
+use podlab_app::{App, Start};
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, LanguageTag, Scenario};
 
-use crate::app::{App, Start, held_hint, keyboard, language};
+use crate::app::{TerminalApp, Tui};
 use crate::event::Event;
 use crate::theme::Theme;
 
@@ -48,20 +49,19 @@ pub enum ScreenshotError {
 ///
 /// # Errors
 /// When a key does not exist or the scenario's cluster cannot be built.
-pub fn screenshot_in(
-    shot: Screenshot,
-    preferred: LanguageTag,
-    keyboard: Keyboard,
-) -> Result<Buffer, ScreenshotError> {
+pub fn screenshot_in(shot: Screenshot, preferred: LanguageTag) -> Result<Buffer, ScreenshotError> {
     let keys = Keys::parse(&shot.keys)?;
     let size = shot.size;
-    Ok(run_keys_on(&mut open(shot, preferred)?, keyboard, keys, size))
+    Ok(run_keys(&mut open(shot, preferred)?, keys, size))
 }
 
 /// The app before the keys of a screenshot, with time paused.
-pub(super) fn open(shot: Screenshot, preferred: LanguageTag) -> Result<App, ScreenshotError> {
+pub(super) fn open(
+    shot: Screenshot,
+    preferred: LanguageTag,
+) -> Result<TerminalApp, ScreenshotError> {
     let lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
-    let mut app = App::new(
+    let mut app = TerminalApp::new(
         lesson_list,
         shot.theme,
         Locale::new(shot.language),
@@ -77,7 +77,7 @@ pub(super) fn open(shot: Screenshot, preferred: LanguageTag) -> Result<App, Scre
         session.pace_mut().pause();
     }
 
-    app.settle();
+    app.follow_session();
     // Home builds its cluster right after its first frame.
     if app.session().is_none() {
         draw(&mut app, Rect::new(0, 0, shot.size.0, shot.size.1));
@@ -89,53 +89,47 @@ pub(super) fn open(shot: Screenshot, preferred: LanguageTag) -> Result<App, Scre
 /// A waiting time is simulated in steps of this length.
 const WAIT_STEP_MICROS: u64 = 50_000;
 
-/// Presses the keys and returns the last frame. They go to the view without a `?` before them,
-/// until `;` gives them to the shell. Wall time passes only during `wait:`.
-pub(crate) fn run_keys(app: &mut App, keys: Keys, size: (u16, u16)) -> Buffer {
-    run_keys_on(app, Keyboard::Script, keys, size)
+/// Presses the keys and returns the last frame. Wall time passes only during `wait:`.
+pub fn run_keys(app: &mut TerminalApp, keys: Keys, size: (u16, u16)) -> Buffer {
+    press_keys(&mut app.tui, &mut app.app, keys, size);
+    draw(app, Rect::new(0, 0, size.0, size.1))
 }
 
-/// The same with a choice of the keyboard. Any but the script's is the learner's.
-pub fn run_keys_on(app: &mut App, on: Keyboard, keys: Keys, (width, height): (u16, u16)) -> Buffer {
-    let area = Rect::new(0, 0, width, height);
-    if on == Keyboard::Script {
-        keyboard::give_to_script(&mut app.ui);
-    }
-    app.on(Event::Resize(width, height));
-    if on != Keyboard::Script {
-        keyboard::give_to_shell(app);
-    }
+/// The same for an app that has no terminal of its own.
+pub fn press_keys(tui: &mut Tui, app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
+    // Some screens scroll while they are drawn, so every key gets its frame.
+    let frame = |tui: &mut Tui, app: &mut App| {
+        let mut buffer = Buffer::empty(Rect::new(0, 0, width, height));
+        tui.draw(app, buffer.area, &mut buffer);
+        buffer
+    };
 
-    let mut frame = draw(app, area);
+    tui.on(app, Event::Resize(width, height));
+    let mut last = frame(tui, app);
     for step in keys.0 {
         match step {
-            KeyStep::Key(key) => app.on(Event::Key(key)),
-            KeyStep::Wait(span) => wait(app, span),
+            KeyStep::Key(key) => tui.on(app, Event::Key(key)),
+            KeyStep::Wait(span) => ticks(span).for_each(|micros| tui.tick(app, micros)),
         }
         app.refuse_shell_request();
         if app.is_over() {
             break;
         }
-        // Some screens scroll while they are drawn, so every key gets its frame.
-        frame = draw(app, area);
+        last = frame(tui, app);
     }
-
-    // No further letter will come, so a last `? h` was the key for a hint.
-    if held_hint::give(&mut app.ui) {
-        app.settle();
-        frame = draw(app, area);
-    }
-    frame
+    last
 }
 
-pub(crate) fn wait(app: &mut App, span: SimDuration) {
-    for _ in 0..span.as_micros() / WAIT_STEP_MICROS {
-        app.tick(WAIT_STEP_MICROS);
-    }
-    app.tick(span.as_micros() % WAIT_STEP_MICROS);
+fn ticks(span: SimDuration) -> impl Iterator<Item = u64> {
+    let whole = (0..span.as_micros() / WAIT_STEP_MICROS).map(|_| WAIT_STEP_MICROS);
+    whole.chain([span.as_micros() % WAIT_STEP_MICROS])
 }
 
-pub(super) fn draw(app: &mut App, area: Rect) -> Buffer {
+pub(crate) fn wait(app: &mut TerminalApp, span: SimDuration) {
+    ticks(span).for_each(|micros| app.tick(micros));
+}
+
+pub(super) fn draw(app: &mut TerminalApp, area: Rect) -> Buffer {
     let mut buffer = Buffer::empty(area);
     app.draw(area, &mut buffer);
     buffer
@@ -152,7 +146,7 @@ pub(crate) enum KeyStep {
 }
 
 impl Keys {
-    /// Parses `"g down enter ; 'get pods' enter wait:2s ctrl-c"`: names of keys, letters, texts in
+    /// Parses `"down enter 'kubectl get pods' enter wait:2s ctrl-c"`: names of keys, letters, texts in
     /// quotes, spans of wall time.
     ///
     /// # Errors

@@ -5,7 +5,6 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Meaning;
 use podlab_engine::SimDuration;
 use podlab_scenario::LanguageTag;
@@ -13,7 +12,7 @@ use podlab_scenario::LanguageTag;
 use super::film::Film;
 use super::picture;
 use super::screenshot::{self, KeyStep, Keys, Screenshot};
-use crate::app::App;
+use crate::app::TerminalApp;
 use crate::event::{Event, MouseAction};
 use crate::widget::text;
 
@@ -59,14 +58,13 @@ pub fn film_in(
     shot: Screenshot,
     script: &str,
     preferred: LanguageTag,
-    keyboard: Keyboard,
 ) -> Result<Film, ScriptError> {
     let at_start = |problem: Problem| ScriptError { line: 1, problem };
     let (width, height) = shot.size;
     let keys = Keys::parse(&shot.keys).map_err(|error| at_start(error.into()))?;
     let mut app = screenshot::open(shot, preferred).map_err(|error| at_start(error.into()))?;
 
-    let screen = screenshot::run_keys_on(&mut app, keyboard, keys, (width, height));
+    let screen = screenshot::run_keys(&mut app, keys, (width, height));
     if let Some(session) = app.session_mut() {
         session.pace_mut().resume();
     }
@@ -84,7 +82,7 @@ pub fn film_in(
 }
 
 struct Player {
-    app: App,
+    app: TerminalApp,
     /// The last frame.
     screen: Buffer,
     caption: String,
@@ -190,7 +188,7 @@ impl Player {
         if let Some(Position { x, y }) = self.mouse {
             let is_low = y + 2 >= screen.area.height;
             let (row, arrow) = if is_low { (y.saturating_sub(1), "▼") } else { (y + 1, "▲") };
-            let style = self.app.ui.theme.style(Meaning::Key);
+            let style = self.app.tui.theme.style(Meaning::Key);
             text::put_at(&mut screen, Rect::new(x, row, 1, 1), (0, 0), arrow, style);
         }
         screen

@@ -11,9 +11,9 @@ use podlab_picture::access::{Grant, Holder, Rights, Subject};
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::requests;
 use super::sheet::Wire;
+use crate::memory::Density;
 
 /// The columns of a wire and its arrow.
 const LINK_WIDTH: u16 = 2;

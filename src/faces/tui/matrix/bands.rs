@@ -10,7 +10,7 @@ use podlab_picture::lane::NodeState;
 use super::folding::Form;
 use super::palette::Tint;
 use super::pen::Pen;
-use super::{claims, marks, quota, requests};
+use super::{claims, marks, quota, requests, rows};
 
 /// Rows whose number does not depend on those around them. Its numbers are indices in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ pub(super) enum Part {
     /// The whole band in one row.
     Closed,
     Header(Form),
-    /// A line for each quota, without the name of the namespace.
+    /// A line for each quota.
     Quotas,
     Entrances(Form),
     Group(usize, Form),
@@ -43,7 +43,7 @@ pub(super) fn height(pen: &Pen<'_>, block: Block, forms: &[Vec<Form>]) -> u16 {
     match block {
         Block::Of(_, Part::Closed | Part::Rest) => 1,
         Block::Of(band, Part::Group(index, Form::Shared)) => {
-            marks::shared_rows(&pen.picture.bands[band].groups[index])
+            rows::shared_rows(pen, &pen.picture.bands[band].groups[index])
         }
         _ => {
             let mut scratch = Pen::new(pen.picture, pen.look, pen.plan);
@@ -86,11 +86,11 @@ fn draw_part(pen: &mut Pen<'_>, band: &Band, part: Part, forms: &[Form], trunk: 
         }
         Part::Entrances(_) => {
             *trunk = None;
-            band.entrances.iter().for_each(|entrance| marks::draw_entrance(pen, entrance));
+            band.entrances.iter().for_each(|entrance| rows::draw_entrance(pen, entrance));
         }
         Part::Group(index, form) => draw_group(pen, band, &band.groups[index], form, *trunk),
         Part::SpareClaims(Form::Cards) => claims::draw_row(pen, &band.spare_claims, &[]),
-        Part::SpareClaims(_) => marks::draw_claims(pen, &band.spare_claims),
+        Part::SpareClaims(_) => rows::draw_claims(pen, &band.spare_claims),
         Part::SpareConfigs => {
             for id in &band.spare_configs {
                 let title = look.title(id, Ink::Muted);
@@ -123,8 +123,8 @@ fn draw_group(pen: &mut Pen<'_>, band: &Band, group: &Group, form: Form, trunk: 
             requests::draw_branch(pen, band, service, top);
         }
         match form {
-            Form::Rows => marks::draw_group(pen, group),
-            _ => marks::draw_shared(pen, group),
+            Form::Shared => rows::draw_shared(pen, group),
+            _ => rows::draw_group(pen, group, form),
         }
     }
     pen.indent = 0;
@@ -147,7 +147,6 @@ fn draw_header(pen: &mut Pen<'_>, band: &Band, form: Form) {
     if form != Form::Cards {
         pen.write(pen.plan.across(top), ending(look, band));
         pen.line(Ink::Muted.say(look.symbols.pick("▾", "v")).and(name), Some(&band.id));
-        band.quotas.iter().for_each(|quota| quota::draw_line(pen, quota));
         return;
     }
 

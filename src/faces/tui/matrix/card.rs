@@ -14,8 +14,8 @@ use podlab_picture::service::{Gap, Service};
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
+use crate::memory::Density;
 
 const CONTAINERS_MAX: usize = 4;
 /// The columns of `● …m2pqg`.

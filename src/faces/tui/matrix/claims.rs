@@ -9,11 +9,12 @@ use podlab_app::picture::phrase::Phrase;
 use podlab_picture::Mark;
 use podlab_picture::claim::{Claim, DiskFault, Mount, Volume};
 
+use super::marks::{draw_label, short_title, write_cell};
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
 use super::workload::Socket;
+use crate::memory::Density;
 
 pub(super) fn disk_symbol(look: &Look<'_>) -> &'static str {
     look.symbols.pick("≣", "#")
@@ -226,4 +227,62 @@ fn write_lines(pen: &mut Pen<'_>, lane: usize, mut y: u16, lines: Vec<Phrase>) -
         y += 1;
     }
     y
+}
+
+/// A row for one PVC. Nothing else is in it, so the words may run on into the next lane.
+pub(super) fn draw_line(pen: &mut Pen<'_>, claim: &Claim) {
+    let (look, y) = (pen.look, pen.y);
+    let id = (claim.mark != Mark::Missing).then_some(&claim.id);
+    draw_label(pen, short_title(pen, &claim.id, Ink::Link), Phrase::default(), id);
+    pen.y += 1;
+
+    let fault =
+        claim.fault.as_ref().or_else(|| claim.mounts.iter().find_map(|mount| mount.fault.as_ref()));
+    let detail = match (fault, claim.fill, &claim.size) {
+        (Some(fault), _, _) => Ink::Alarm.say(look.disk_fault(fault)),
+        (None, Some(percent), Some(size)) => Ink::Muted.say(
+            look.with("dashboard-claim-fill", &[("percent", &percent.to_string()), ("size", size)]),
+        ),
+        (None, _, size) => Ink::Muted.say(size.clone().unwrap_or_default()),
+    };
+    let symbol =
+        if fault.is_some() { look.mark(Mark::Broken) } else { Ink::Link.say(disk_symbol(look)) };
+    let ink = if claim.mark.is_well() { Ink::Muted } else { Ink::of(claim.mark) };
+    let head = symbol.and(ink.say(look.claim_status(claim)));
+
+    let lane =
+        claim.lanes.first().copied().or_else(|| claim.mounts.iter().find_map(|mount| mount.lane));
+    let start = lane.map_or(pen.plan.across(y), |lane| pen.plan.cell(lane, y));
+    let rest = Rect { width: pen.plan.width.saturating_sub(start.x), ..start };
+    let used = pen.write(rest, head.clone().and(detail).or(head));
+    if let Some(id) = id {
+        pen.place(used, id);
+    }
+}
+
+/// One row for all of them, with a mark for each disk.
+pub(super) fn draw_marks(pen: &mut Pen<'_>, claims: &[Claim]) {
+    let look = pen.look;
+    let Some(worst) = claims.iter().max_by_key(|claim| claim.mark) else { return };
+    let label = match claims {
+        [only] => short_title(pen, &only.id, Ink::Link),
+        _ => Ink::Muted.say(look.counted("picture-claims", claims.len() as u64)),
+    };
+    let ink = if worst.mark.is_well() { Ink::Muted } else { Ink::of(worst.mark) };
+    let status = ink.say(look.claim_status(worst));
+    let id = (worst.mark != Mark::Missing).then_some(&worst.id);
+    draw_label(pen, label, status.or(look.mark(worst.mark)), id);
+
+    for lane in 0..pen.picture.lanes.len() {
+        let cell = pen.mark_cell(lane, pen.y);
+        let mounts = claims.iter().flat_map(|claim| &claim.mounts);
+        let fault =
+            mounts.filter(|mount| mount.lane == Some(lane)).find_map(|it| it.fault.as_ref());
+        let disks = claims.iter().filter(|claim| claim.lanes.contains(&lane)).count();
+
+        let symbols = Ink::Link.say(disk_symbol(look).repeat(disks.min(cell.width.into())));
+        let broken = fault.map(|it| look.broken(look.disk_fault(it)).or(look.mark(Mark::Broken)));
+        write_cell(pen, cell, broken.unwrap_or(symbols));
+    }
+    pen.y += 1;
 }

@@ -21,8 +21,9 @@ use podlab_session::ComponentName;
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::{Density, Plan};
+use super::plan::Plan;
 use super::sheet::Wire;
+use crate::memory::Density;
 
 const SHORT_API_NAME: &str = "API";
 /// The least pitch that holds `master-1`, and the least left column that holds `controllers`.
@@ -36,7 +37,7 @@ pub(super) fn draw(pen: &mut Pen<'_>) {
     let (density, show) = (pen.plan.density, pen.picture.show);
 
     let is_open = is_chosen(pen.look, plane)
-        || !plane.is_well() && density <= Density::Marks
+        || !plane.is_well() && (density <= Density::Marks || show.overview)
         || show.control_plane && density <= Density::Folded;
     match &plane.machines[..] {
         [only]

@@ -12,7 +12,10 @@ use podlab_picture::band::{Band, Group};
 
 use super::bands::{self, Block, Part};
 use super::pen::Pen;
-use super::plan::{Density, Plan, Widths};
+use super::plan::{Plan, Widths};
+use super::slack::{self, Height};
+use super::{rows, ruler};
+use crate::memory::Density;
 
 /// No sheet is higher, so that rows can be added up.
 const ROWS_MAX: u16 = u16::MAX / 2;
@@ -23,8 +26,12 @@ pub(super) enum Form {
     Counted,
     /// A workload shares a row with its Service.
     Shared,
-    /// Each object has a row, and each Pod is a mark.
+    /// Each object has a row, and the Pods of a lane share theirs.
     Rows,
+    /// Each Pod has a line.
+    Lines,
+    /// It has a second one for its status, even where Pods share a lane.
+    Tall,
     Cards,
 }
 
@@ -39,10 +46,10 @@ enum Rank {
 }
 
 impl Rank {
-    fn of(group: &Group) -> Self {
+    fn of(group: &Group, picture: &Picture) -> Self {
         let is_called =
             group.services.iter().any(|it| it.traffic.total() > 0 || !it.clients.is_empty());
-        if group.is_subject {
+        if group.is_subject && !picture.show.overview {
             Self::Subject
         } else if !group.is_well() {
             Self::Trouble
@@ -63,6 +70,15 @@ impl Rank {
                 Form::Shared
             }
             _ => Form::Counted,
+        }
+    }
+
+    /// An overview scrolls rather than count.
+    fn in_overview(self, density: Density) -> Form {
+        match self {
+            Self::Trouble => Form::Lines,
+            _ if density.has_details() => Form::Rows,
+            _ => Form::Shared,
         }
     }
 
@@ -103,7 +119,7 @@ impl<'a> Folding<'a> {
         let mut folding = Self {
             picture,
             plan,
-            has_subject: picture.groups().any(|group| group.is_subject),
+            has_subject: !picture.show.overview && picture.groups().any(|group| group.is_subject),
             has_quiet_bands: plan.has_system && pen.look.vocabulary == Vocabulary::Whole,
             members: Vec::new(),
             forms: Vec::new(),
@@ -114,7 +130,7 @@ impl<'a> Folding<'a> {
             let is_browsed = is_browsed(band, pen.look.chosen);
             let mut forms = Vec::new();
             for (index, group) in band.groups.iter().enumerate() {
-                let rank = Rank::of(group);
+                let rank = Rank::of(group, picture);
                 let is_kept = is_browsed || group.workloads.iter().any(|it| it.is_subject);
                 let form = folding.least_form(band, rank, widths);
                 forms.push(if is_kept { form.max(Form::Shared) } else { form });
@@ -128,7 +144,9 @@ impl<'a> Folding<'a> {
 
     fn least_form(&self, band: &Band, rank: Rank, widths: Widths) -> Form {
         let density = self.plan.density;
-        let form = if self.stays_small(rank) {
+        let form = if self.picture.show.overview {
+            rank.in_overview(density)
+        } else if self.stays_small(rank) {
             rank.beside_subject(density).min(Form::Shared)
         } else if self.has_subject {
             rank.beside_subject(density)
@@ -140,7 +158,9 @@ impl<'a> Folding<'a> {
         } else {
             rank.without_subject(density)
         };
-        form.min(self.largest_form())
+        // Lines have to earn their rows, which marks do not.
+        let is_card = form == Form::Cards && !self.plan.has_cards;
+        if is_card { Form::Rows } else { form.min(self.largest_form()) }
     }
 
     /// Without cards, the subject stands out only if what is calm has a single row.
@@ -149,7 +169,12 @@ impl<'a> Folding<'a> {
     }
 
     fn largest_form(&self) -> Form {
-        if self.plan.has_cards { Form::Cards } else { Form::Rows }
+        match self.plan {
+            plan if plan.has_cards => Form::Cards,
+            plan if plan.is_roomy() => Form::Tall,
+            plan if plan.has_names() => Form::Lines,
+            _ => Form::Rows,
+        }
     }
 
     fn own_bands(&self) -> impl Iterator<Item = &'a Band> + use<'a> {
@@ -168,7 +193,7 @@ impl<'a> Folding<'a> {
             match form {
                 Form::Counted => 0,
                 Form::Shared => group.workloads.len(),
-                Form::Rows => objects,
+                Form::Rows | Form::Lines | Form::Tall => objects,
                 Form::Cards => objects * usize::from(1 + self.plan.density.gap()),
             }
         });
@@ -188,12 +213,34 @@ impl<'a> Folding<'a> {
             }
         }
 
+        let blocks = self.blocks();
+        let mut gaps = self.gaps(pen, &blocks, bottom.saturating_sub(pen.y)).into_iter();
         let mut trunk = None;
-        for block in self.blocks() {
+        for block in blocks {
             if pen.y <= limit {
                 bands::draw(pen, block, &self.forms, &mut trunk);
             }
+            if matches!(block, Block::Of(_, Part::Group(..))) {
+                pen.y += gaps.next().unwrap_or(0);
+            }
         }
+    }
+
+    /// The blank rows below each group of an overview.
+    fn gaps(&mut self, pen: &Pen<'a>, blocks: &[Block], room: u16) -> Vec<u16> {
+        if !self.picture.show.overview {
+            return Vec::new();
+        }
+        let Some(spare) = self.spare_rows(pen, room) else { return Vec::new() };
+
+        let heights = blocks.iter().filter_map(|block| {
+            let Block::Of(band, Part::Group(index, form)) = *block else { return None };
+            let now = *self.heights.get(block)?;
+            let group = &self.picture.bands[band].groups[index];
+            let calm = if form == Form::Shared { now } else { rows::calm_rows(self.plan, group) };
+            Some(Height { calm, now })
+        });
+        slack::gaps(&Vec::from_iter(heights), spare, ruler::height(pen))
     }
 
     fn unfold(&mut self, pen: &Pen<'a>, room: u16) {
@@ -211,7 +258,10 @@ impl<'a> Folding<'a> {
         let calm = (!self.stays_small(Rank::Calm)).then_some(calm);
         for together in urgent.chunks(1).chain(calm) {
             let is_largest = self.enlarge(pen, together, self.largest_form(), room);
-            if !is_largest && !self.has_subject {
+            let has_lines = is_largest
+                || self.largest_form() == Form::Tall
+                    && self.enlarge(pen, together, Form::Lines, room);
+            if !has_lines && !self.has_subject {
                 self.enlarge(pen, together, Form::Rows, room);
             }
         }
@@ -235,15 +285,17 @@ impl<'a> Folding<'a> {
     }
 
     fn fits(&mut self, pen: &Pen<'a>, room: u16) -> bool {
+        self.spare_rows(pen, room).is_some()
+    }
+
+    fn spare_rows(&mut self, pen: &Pen<'a>, room: u16) -> Option<u16> {
         if self.least_rows() > room + 1 {
-            return false;
+            return None;
         }
-        let mut blocks = self.blocks().into_iter();
-        let left = blocks.try_fold(room, |left, block| {
+        self.blocks().into_iter().try_fold(room, |left, block| {
             let measure = || bands::height(pen, block, &self.forms);
             left.checked_sub(*self.heights.entry(block).or_insert_with(measure))
-        });
-        left.is_some()
+        })
     }
 
     fn blocks(&self) -> Vec<Block> {
@@ -252,7 +304,9 @@ impl<'a> Folding<'a> {
 
         let mut was_open = !blocks.is_empty();
         for (number, (band, forms)) in picture.bands.iter().zip(&self.forms).enumerate() {
-            let is_quiet = band.is_system && !band.has_rows() && band.rest.spread.all.is_well();
+            // In an overview, the header of a dead node stands for the system's Pods on it.
+            let is_well = band.rest.spread.all.is_well() || picture.show.overview;
+            let is_quiet = band.is_system && !band.has_rows() && is_well;
             if is_quiet && !self.has_quiet_bands {
                 continue;
             }
@@ -291,11 +345,10 @@ impl<'a> Folding<'a> {
 
     fn has_header(&self, band: &Band) -> bool {
         // A quota that holds nothing back gives its rows to the subject.
-        let is_short =
-            self.has_subject && self.plan.density >= Density::Brief && !self.picture.show.overview;
+        let is_short = self.has_subject && self.plan.density >= Density::Brief;
         let mut meters = band.quotas.iter().flat_map(|quota| &quota.meters);
         let has_quota = if is_short { meters.any(is_exhausted) } else { !band.quotas.is_empty() };
-        !self.is_alone(band) || has_quota || band.ending.is_some()
+        !self.is_alone(band) || has_quota && !self.picture.show.overview || band.ending.is_some()
     }
 
     fn add_open(&self, number: usize, blocks: &mut Vec<Block>) {
@@ -304,13 +357,11 @@ impl<'a> Folding<'a> {
         let is_large = forms.is_empty() || forms.contains(&Form::Cards);
         let frame = if is_large { self.largest_form() } else { Form::Rows };
 
-        // In an overview, a quota that holds nothing back leaves a row to the masters.
-        let mut meters = band.quotas.iter().flat_map(|quota| &quota.meters);
-        let is_brief = self.picture.show.overview && self.plan.density >= Density::Tight;
-        if is_brief && self.is_alone(band) && band.ending.is_none() && !meters.any(is_exhausted) {
-            blocks.push(of(Part::Quotas));
-        } else if self.has_header(band) {
+        // In an overview, the quotas come last, so that adding one moves nothing.
+        let is_overview = self.picture.show.overview;
+        if self.has_header(band) {
             blocks.push(of(Part::Header(frame)));
+            blocks.extend((frame != Form::Cards && !is_overview).then_some(of(Part::Quotas)));
         }
 
         // Blank lines set off cards and the subject, while single rows stand together.
@@ -325,7 +376,7 @@ impl<'a> Folding<'a> {
             add(Part::Entrances(frame), frame);
         }
         for (index, form) in forms.iter().enumerate().filter(|(_, form)| **form > Form::Counted) {
-            let stands_out = band.groups[index].is_subject;
+            let stands_out = self.has_subject && band.groups[index].is_subject;
             add(Part::Group(index, *form), if stands_out { Form::Cards } else { *form });
         }
         if !band.spare_claims.is_empty() {
@@ -339,6 +390,9 @@ impl<'a> Folding<'a> {
         }
         if band.more_services > 0 {
             add(Part::MoreServices, Form::Rows);
+        }
+        if is_overview {
+            add(Part::Quotas, Form::Rows);
         }
     }
 }

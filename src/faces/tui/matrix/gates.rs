@@ -9,8 +9,8 @@ use podlab_picture::workload::Workload;
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
+use crate::memory::Density;
 
 const TITLE_WIDTH: u16 = 16;
 

@@ -14,8 +14,8 @@ use podlab_picture::lane::{Lane, LaneUnit, Meter, NodeState};
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
+use crate::memory::Density;
 
 const NOTES_MAX: usize = 2;
 /// A narrower lane has no room for words.
@@ -32,7 +32,7 @@ struct Gauge {
 
 /// Returns the row with the names.
 pub(super) fn draw_headers(pen: &mut Pen<'_>) -> u16 {
-    if pen.picture.show.zones && pen.plan.density.has_details() {
+    if pen.picture.show.zones && pen.plan.density.has_details() && !pen.picture.show.overview {
         draw_zones(pen);
     }
 
@@ -165,22 +165,23 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     } else {
         format!("{} cpu", words::cores(lane.cpu.allocatable))
     });
-    let line = match state(look, lane) {
+    let mut line = match state(look, lane) {
         Some(state) if head.width() + 1 + state.width() <= cell.width => head.and(state),
         Some(state) => {
             notes.push(state);
             head
         }
+        None if is_ill && pen.picture.show.overview => head,
         None if pen.picture.show.meters => head.clone().and(size).or(head),
-        None if is_empty(pen, index) => {
+        None if !pen.picture.show.overview && is_empty(pen, index) => {
             head.clone().and(Ink::Muted.say(format!(" {}", look.word("picture-no-pods")))).or(head)
         }
         None => head,
     };
-    pen.write(cell, line);
 
     if lane.nodes.count == 1 {
         notes.extend(power(look, lane.power));
+        notes.extend(look.countdown(&lane.node.0));
     }
     notes.extend(lane.version.iter().map(|version| {
         Ink::Muted.say("kubelet").and(Ink::Plain.say(version)).or(Ink::Plain.say(version))
@@ -188,6 +189,21 @@ fn draw_header(pen: &mut Pen<'_>, index: usize, lane: &Lane, name: &str) -> Vec<
     if shows_taints(pen) {
         notes.extend(lane.taints.iter().map(|taint| taint_note(look, taint)));
     }
+
+    // The rows of an overview stay in place, so its notes get only the room that is there anyway.
+    if pen.picture.show.overview {
+        let has_zones = pen.picture.lanes.iter().any(|other| other.zone != lane.zone);
+        let zone = lane.zone.as_ref().filter(|_| has_zones && notes.is_empty());
+        let zone = zone.map(|zone| Ink::Muted.say(zone_name(look, zone)));
+
+        let room = cell.width.saturating_sub(line.width() + 1);
+        if let Some(note) = notes.first().cloned().or(zone).and_then(|note| note.whole(room)) {
+            line = line.and(note);
+            notes.drain(..notes.len().min(1));
+        }
+        notes.truncate(pen.plan.density.has_details().into());
+    }
+    pen.write(cell, line);
     notes
 }
 

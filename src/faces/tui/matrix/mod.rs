@@ -12,8 +12,8 @@
 //! | [`lanes`] [`control_plane`] [`quota`] [`gates`] | what lies across the lanes |
 //! | [`access`] [`ruler`] | what lies below them |
 //! | [`requests`] [`workload`] [`card`] [`claims`] | the rows, where a Pod has room for a card |
-//! | [`marks`] [`pod_rows`] | the rows, where it has not |
-//! | [`overview`] | the same picture for the dashboard, with rows that stay in place |
+//! | [`rows`] [`pod_lines`] [`pod_rows`] [`marks`] | the rows, where it has a line or only a mark |
+//! | [`slack`] | the blank rows that keep an overview in place |
 //! | [`print`](mod@print) | the same picture as SVG for paper |
 
 mod access;
@@ -26,16 +26,19 @@ mod gates;
 mod lanes;
 pub(crate) mod legend;
 mod marks;
-pub(crate) mod overview;
+
 pub(crate) mod palette;
 mod pen;
 mod plan;
+mod pod_lines;
 mod pod_rows;
 pub(crate) mod print;
 mod quota;
 mod requests;
+mod rows;
 mod ruler;
 mod sheet;
+mod slack;
 #[cfg(test)]
 mod tests;
 mod workload;
@@ -50,10 +53,10 @@ use podlab_app::state::preferences::Motion;
 use podlab_app::topology_item::TopologyItem;
 use podlab_picture::Picture;
 
+use crate::memory::Density;
 use crate::theme::Theme;
 use folding::Folding;
 use pen::Pen;
-pub(crate) use plan::Density;
 use plan::{Plan, Widths};
 pub(crate) use sheet::Place;
 use sheet::{Brush, Sheet};
@@ -68,7 +71,7 @@ pub(crate) struct Drawing {
     window: u16,
     /// The row with the names of the lanes, which stays in view.
     header: u16,
-    headline: Phrase,
+    headline: Option<Phrase>,
     /// How far requests have moved.
     step: u64,
 }
@@ -76,10 +79,16 @@ pub(crate) struct Drawing {
 impl Drawing {
     /// Tries each density from `least` on. If none fits, the densest scrolls.
     pub(crate) fn fit(picture: &Picture, look: &Look<'_>, size: Size, least: Density) -> Self {
-        let window = size.height.saturating_sub(1);
+        let is_overview = picture.show.overview;
+        let window = size.height.saturating_sub(u16::from(look.has_headline));
+        let least = if is_overview { least.max(slack::density(picture, window)) } else { least };
+
         let widths = Widths::of(picture, look);
         let draw = |density| {
-            let plan = Plan::new(size, picture.lanes.len(), widths, density);
+            let plan = match is_overview {
+                true => Plan::of_overview(picture, size, density),
+                false => Plan::new(size, picture.lanes.len(), widths, density),
+            };
             let mut pen = Pen::new(picture, look, plan);
             let header = draw_all(&mut pen, widths, window)?;
             Some((density, header, pen.sheet))
@@ -89,8 +98,17 @@ impl Drawing {
 
         let step =
             if look.motion == Motion::Full { picture.now.as_micros() / STEP_MICROS } else { 0 };
-        let headline = headline::of(picture, look).fit(size.width, look.symbols);
+        let headline =
+            look.has_headline.then(|| headline::of(picture, look).fit(size.width, look.symbols));
         Self { density, sheet, window, header, headline, step }
+    }
+
+    /// Leaves its last rows to something else. What was there can still be scrolled to.
+    pub(crate) fn give_up(&mut self, rows: u16) {
+        self.window = self.window.saturating_sub(rows);
+        // The lanes reach further down than what is in them.
+        let filled = self.sheet.texts.iter().map(|(at, _)| at.y + 1).max().unwrap_or(0);
+        self.sheet.height = self.sheet.height.min(filled.max(self.window));
     }
 
     /// The rows of the whole drawing, and those of them that are seen at once.
@@ -111,7 +129,7 @@ impl Drawing {
     /// The first row to show, so that `item` is in view.
     pub(crate) fn top_for(&self, item: Option<&TopologyItem>) -> u16 {
         let row = item.and_then(|item| self.area_of(item)).map_or(0, |area| area.y);
-        if row + 1 < self.window {
+        if row + 1 < self.window || self.sheet.height <= self.window {
             return 0;
         }
         row.saturating_sub(self.window / 2).min(self.sheet.height.saturating_sub(self.window))
@@ -139,8 +157,8 @@ impl Drawing {
         });
         let places = places.collect();
 
-        if area.height > self.window {
-            palette::paint(&self.headline, theme, area.x, window.bottom(), area.right(), buffer);
+        if let Some(headline) = self.headline.as_ref().filter(|_| area.height > self.window) {
+            palette::paint(headline, theme, area.x, window.bottom(), area.right(), buffer);
         }
         places
     }
@@ -157,7 +175,8 @@ fn draw_all(pen: &mut Pen<'_>, widths: Widths, window: u16) -> Option<u16> {
 
     control_plane::draw(pen);
     let header = lanes::draw_headers(pen);
-    let below = access::height(pen) + ruler::height(pen) + pen.plan.density.gap();
+    let above_headline = if pen.look.has_headline { pen.plan.density.gap() } else { 0 };
+    let below = access::height(pen) + ruler::height(pen) + above_headline;
     folding.draw(pen, window.saturating_sub(below));
     if pen.y + below > window && !may_scroll {
         return None;
@@ -165,7 +184,10 @@ fn draw_all(pen: &mut Pen<'_>, widths: Widths, window: u16) -> Option<u16> {
 
     card::draw_straight_request(pen);
     pen.y = pen.y.max(window.saturating_sub(below));
-    lanes::draw_grounds(pen, header);
+    // Without tints, a line between the lanes would cut the rows that run across them.
+    if pen.look.symbols.has_tints || !pen.picture.show.overview {
+        lanes::draw_grounds(pen, header);
+    }
 
     let end = pen.y + below;
     access::draw(pen);

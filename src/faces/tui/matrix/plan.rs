@@ -5,6 +5,8 @@ use ratatui::layout::{Rect, Size};
 use podlab_app::picture::look::Look;
 use podlab_picture::{Id, Picture};
 
+use crate::memory::Density;
+
 /// The width of the left column, and the pitch that the lanes then need. The last is the least in
 /// which a Pod has a card.
 const DIVISIONS: [(u16, u16); 4] = [(24, 27), (20, 18), (17, 14), (14, 12)];
@@ -24,31 +26,17 @@ const MARK_PITCHES: Pitches = Pitches { names: 4, titles: 12 };
 const COUNT_WIDTH: u16 = 4;
 /// From this height on, a pane has a row to spare above a folded picture.
 const TALL: u16 = 18;
-
-/// Each gives up something that the one before it has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Density {
-    /// A Pod has three lines.
-    Airy,
-    /// It has two.
-    Full,
-    /// What is well of the control plane and of the system is left out.
-    Plain,
-    /// A Pod that is well has one line, and what a workload uses is left out.
-    Brief,
-    /// There are no blank lines.
-    Tight,
-    /// Only a Pod in trouble has a second line, and the meters of nodes are left out.
-    Lean,
-    /// Pods that share a node are marks. Clients, Services and their wires stay.
-    Flat,
-    /// A workload has one line, and a Pod is a mark.
-    Marks,
-    /// The workloads that are well may be only counted.
-    Folded,
-    /// So may each namespace but one.
-    Squeezed,
-}
+/// Without cards, the name of a Pod needs this pitch.
+const NAME_PITCH_MIN: u16 = 11;
+/// The columns of `deploy `.
+pub(super) const KIND_WIDTH: usize = 7;
+/// An overview of this width, or of less: its least left column, and the pitch that its lanes keep
+/// while that grows.
+const WIDE_OVERVIEW: u16 = 70;
+const OVERVIEW_DIVISION: (u16, u16) = (22, 17);
+const NARROW_OVERVIEW_DIVISION: (u16, u16) = (17, 14);
+const OVERVIEW_LABELS_MAX: u16 = 40;
+const OVERVIEW_PITCH_MAX: u16 = 44;
 
 impl Density {
     pub(super) const ALL: [Self; 10] = [
@@ -178,6 +166,32 @@ impl Plan {
             has_system: density <= Density::Full,
             is_tall: height >= TALL,
         }
+    }
+
+    /// The columns depend on the names of the user's workloads, and not on their health.
+    pub(super) fn of_overview(picture: &Picture, size: Size, density: Density) -> Self {
+        let (width, lanes) = (size.width, picture.lanes.len().max(1) as u16);
+        let own = picture.bands.iter().filter(|band| !band.is_system);
+        let names = own.flat_map(|band| band.workloads()).map(|workload| workload.id.name.len());
+        let title = KIND_WIDTH + names.max().unwrap_or(0).min(NAME_MAX);
+
+        let (least, kept_pitch) =
+            if width >= WIDE_OVERVIEW { OVERVIEW_DIVISION } else { NARROW_OVERVIEW_DIVISION };
+        let wanted = (title as u16 + 2 * COUNT_WIDTH).max(width / 4 + 2);
+        let spare = width.saturating_sub(lanes * kept_pitch);
+        let left = wanted.min(spare).clamp(least, OVERVIEW_LABELS_MAX);
+        let pitch = ((width + 1).saturating_sub(left) / lanes).clamp(2, OVERVIEW_PITCH_MAX);
+        Self { density, width, left, pitch, has_cards: false, has_system: false, is_tall: false }
+    }
+
+    /// Whether a Pod that has no card has its name in its lane, and not only its mark.
+    pub(super) fn has_names(self) -> bool {
+        !self.has_cards && self.pitch >= NAME_PITCH_MIN
+    }
+
+    /// Whether such a Pod has a second row, for its status.
+    pub(super) fn is_roomy(self) -> bool {
+        self.has_names() && self.density.has_details()
     }
 
     /// The same columns for another number of lanes.

@@ -1,21 +1,22 @@
 //! Draws the Pods of the subject where lanes are too narrow for cards: each has a row, with its
-//! name and status on the left and its mark in its lane.
+//! name and status on the left and its mark in its lane. So does a Pod that has no node.
 
 use podlab_app::picture::ink::Ink;
+use podlab_app::picture::workload::room_left;
 use podlab_picture::Mark;
 use podlab_picture::band::Group;
 use podlab_picture::pod::PodCard;
 
 use super::pen::Pen;
-use super::plan::Density;
 use super::{card, marks};
+use crate::memory::Density;
 
 const PODS_MAX: u32 = 6;
 
 pub(super) fn are_drawn(pen: &Pen<'_>, group: &Group) -> bool {
     let pods: u32 = group.workloads.iter().map(|workload| workload.spread.all.count).sum();
     let is_few = pods <= PODS_MAX && group.workloads.iter().all(|it| it.has_all_cards());
-    group.is_subject && is_few && pen.plan.density < Density::Flat
+    group.is_subject && is_few && !pen.plan.has_names() && pen.plan.density < Density::Flat
 }
 
 pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard) {
@@ -37,12 +38,23 @@ pub(super) fn draw(pen: &mut Pen<'_>, pod: &PodCard) {
     }
     match &pod.refusals[..] {
         // A reason that all lanes share has the room of all.
-        [first, rest @ ..] if rest.iter().all(|it| it.why == first.why) => {
+        [first, rest @ ..]
+            if !pen.plan.has_names() && rest.iter().all(|it| it.why == first.why) =>
+        {
             pen.write(pen.plan.across(y), look.broken(look.misfit(&first.why)));
         }
         refusals => {
             for refusal in refusals {
-                let reason = look.broken(look.misfit(&refusal.why)).or(look.mark(Mark::Broken));
+                let mut reason = look.broken(look.misfit(&refusal.why));
+                let lane = &pen.picture.lanes[refusal.lane];
+                if let Some(amount) = room_left(lane, &refusal.why).filter(|_| pen.plan.has_names())
+                {
+                    let left = look.with("picture-left", &[("amount", &amount)]);
+                    let both = format!("{}, {left}", look.misfit(&refusal.why));
+                    let broken = |words| look.mark(Mark::Broken).and(Ink::Bad.say(words));
+                    reason = broken(both).or(broken(left)).or(reason);
+                }
+                let reason = reason.or(look.mark(Mark::Broken));
                 marks::write_cell(pen, pen.mark_cell(refusal.lane, y), reason);
             }
         }

@@ -5,16 +5,16 @@ use ratatui::layout::{Rect, Size};
 use unicode_width::UnicodeWidthChar;
 
 use podlab_app::handout::Print;
-use podlab_app::handout::html::escaped;
-use podlab_app::picture::headline;
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
+use podlab_app::text::escaped_html;
 use podlab_engine::SortedMap;
 use podlab_picture::Picture;
 
+use super::Drawing;
 use super::palette::Tint;
 use super::sheet::{DOWN, LEFT, RIGHT, Sheet, UP, Wire};
-use super::{Density, Drawing};
+use crate::memory::Density;
 
 /// Across a page, the letters of so many columns have nearly 8 points. Three lanes then have room
 /// for the whole names of most Pods.
@@ -41,12 +41,8 @@ pub fn print_picture(picture: &Picture, look: &Look<'_>) -> Print {
     svg += &texts(&letters);
     svg += "</svg>";
 
-    let news = headline::of(picture, look);
-    let is_trouble =
-        news.letters().any(|(_, ink)| matches!(ink, Ink::Busy | Ink::Bad | Ink::Alarm));
     Print {
         svg,
-        headline: if is_trouble { news.to_string() } else { String::new() },
         marks: picture.pods().map(|pod| pod.mark).collect(),
         is_squeezed: density == Density::Squeezed,
     }
@@ -143,7 +139,7 @@ fn texts(letters: &Letters) -> String {
     let visible = all.iter().filter(|words| !words.text.trim().is_empty());
     let elements = visible.map(|Words { row, ink, positions, text }| {
         let (x, y) = (positions.join(" "), u32::from(*row) * CELL_HEIGHT + BASE_LINE);
-        format!("<text class=\"{ink:?}\" x=\"{x}\" y=\"{y}\">{}</text>", escaped(text))
+        format!("<text class=\"{ink:?}\" x=\"{x}\" y=\"{y}\">{}</text>", escaped_html(text))
     });
     elements.collect()
 }

@@ -4,7 +4,7 @@ use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
-use podlab_app::picture::quota::{figure, is_exhausted, urgency};
+use podlab_app::picture::quota::{figure, fullest, is_exhausted, urgency};
 use podlab_picture::Mark;
 use podlab_picture::quota::{Quota, QuotaMeter, Share};
 
@@ -18,32 +18,32 @@ const SHARE_WIDTH_MIN: u16 = 4;
 
 /// Only its fullest meter, in one line.
 pub(super) fn draw_line(pen: &mut Pen<'_>, quota: &Quota) {
-    let look = pen.look;
-    let Some(meter) = quota.meters.iter().max_by_key(|meter| urgency(meter)) else { return };
+    let (look, across) = (pen.look, pen.plan.across(pen.y));
+    let Some(meter) = fullest(quota) else { return };
     let ink = if is_exhausted(meter) { Ink::Bad } else { Ink::Link };
+    let bar = |columns| look.meter(meter.used.milli, meter.hard.milli, columns, ink);
+    let amounts = figure(look, meter);
+    let named = Ink::Muted.say(&meter.resource).and(amounts.clone()).or(amounts);
 
-    let bar = look.meter(meter.used.milli, meter.hard.milli, 6, ink);
-    let label = Ink::Muted.say("quota").and(Ink::Plain.say(&*quota.id.name));
-    if pen.picture.show.overview && !is_exhausted(meter) {
-        let short = Ink::Muted.say("quota");
-        let amounts = |head: Phrase| figure(look, meter).each(|it| head.clone().and(it));
-        let resource = Ink::Muted.say(&meter.resource);
-        let line = amounts(label.and(resource.clone()))
-            .or(amounts(short.clone().and(resource)))
-            .or(amounts(short));
-        pen.line(line, Some(&quota.id));
-        return;
-    }
-
-    marks::draw_label(pen, label.or(Ink::Muted.say("quota")), bar, Some(&quota.id));
-    if is_exhausted(meter) {
-        // The band shows that this is not about the first node.
-        pen.sheet.fills.push((Rect::new(0, pen.y, pen.plan.width, 1), Tint::Band));
-        let amounts = figure(look, meter);
+    if pen.plan.has_names() || pen.picture.show.overview {
+        let named = named.fit(across.width / 2, look.symbols);
+        let limit = Ink::Plain.say(look.symbols.pick("┃", "|"));
+        let label = marks::short_title(pen, &quota.id, Ink::Muted);
+        marks::draw_label(pen, label, Phrase::default(), Some(&quota.id));
         pen.write(
-            pen.plan.across(pen.y),
-            ink.say(&meter.resource).and(amounts.clone()).or(amounts),
+            across,
+            bar(across.width.saturating_sub(named.width() + 2)).join(limit).and(named),
         );
+        pen.place(across, &quota.id);
+    } else {
+        let kind = Ink::Muted.say("quota");
+        let label = kind.clone().and(Ink::Plain.say(&*quota.id.name)).or(kind);
+        marks::draw_label(pen, label, bar(6), Some(&quota.id));
+        if is_exhausted(meter) {
+            // The band shows that this is not about the first node.
+            pen.sheet.fills.push((Rect::new(0, pen.y, pen.plan.width, 1), Tint::Band));
+            pen.write(across, named);
+        }
     }
     pen.y += 1;
 }

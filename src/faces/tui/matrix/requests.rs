@@ -6,7 +6,6 @@ use podlab_app::picture::ink::Ink;
 use podlab_app::picture::look::Look;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::requests::{exposure, paths};
-pub(crate) use podlab_app::picture::requests::{failed_lookup, gateways};
 use podlab_app::picture::spot::Spot;
 use podlab_app::picture::words;
 use podlab_picture::Mark;
@@ -19,9 +18,10 @@ use podlab_picture::service::{Exposure, Gap, Link, LinkState, Service};
 use super::card;
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
 use super::workload::{self, Socket};
+use crate::memory::Density;
+pub(crate) use podlab_app::picture::requests::{failed_lookup, gateways};
 
 /// The wire of an Ingress runs down the first column, and its arrows take the second.
 pub(super) const TRUNK_INDENT: u16 = 2;

@@ -3,22 +3,34 @@
 use ratatui::layout::Rect;
 
 use podlab_app::picture::ink::Ink;
+use podlab_app::picture::lanes::is_dead;
 use podlab_app::picture::phrase::Phrase;
 use podlab_app::picture::ruler::{Signal, kill, name, state};
-use podlab_engine::SimTime;
-use podlab_picture::Mark;
+use podlab_engine::{SimDuration, SimTime};
 use podlab_picture::ruler::Ruler;
+use podlab_picture::{Mark, Picture};
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
+use crate::memory::Density;
 
 const SCALE_WIDTH_MIN: u16 = 24;
+/// A Pod that exits at once is gone within this time. Its grace period begins on a whole second.
+const PROMPT_EXIT: SimDuration = SimDuration::from_secs(2);
 
 fn shown<'a>(pen: &Pen<'a>) -> Option<&'a Ruler> {
     let has_room =
         pen.plan.density <= Density::Marks && pen.plan.across(0).width >= SCALE_WIDTH_MIN;
-    pen.picture.ruler.as_ref().filter(|_| has_room)
+    let ruler = pen.picture.ruler.as_ref().filter(|_| has_room)?;
+    (!pen.picture.show.overview || is_lasting(pen.picture, ruler)).then_some(ruler)
+}
+
+/// Whether it is worth moving other rows for: the Pod takes its time, and its node can end it.
+fn is_lasting(picture: &Picture, ruler: &Ruler) -> bool {
+    let pod = picture.pods().find(|pod| pod.id == ruler.pod);
+    let lane = pod.and_then(|pod| picture.lanes.get(pod.lane?));
+    let is_reachable = lane.is_none_or(|lane| !is_dead(lane));
+    is_reachable && picture.now >= ruler.grace.from + PROMPT_EXIT
 }
 
 /// The third row names the phases.
@@ -79,7 +91,7 @@ fn draw_scale(pen: &mut Pen<'_>, ruler: &Ruler, scale: Rect) {
     pen.write(Rect { y: scale.y + 1, ..scale }, line);
 
     // The words of the signal stand at its tick, unless those before or behind them are in the way.
-    let kill = kill(pen.picture, look, ruler);
+    let kill = look.countdown(&ruler.pod.0).unwrap_or_else(|| kill(pen.picture, look, ruler));
     let kill = pen.write_right(
         Rect { x: scale.x + scale.width / 2, width: scale.width.div_ceil(2), ..scale },
         kill,

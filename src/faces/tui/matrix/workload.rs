@@ -23,9 +23,9 @@ use podlab_picture::{Id, Mark};
 
 use super::palette::Tint;
 use super::pen::Pen;
-use super::plan::Density;
 use super::sheet::Wire;
 use super::{card, claims, gates, marks};
+use crate::memory::Density;
 
 /// Where room is tight, a workload with more Pods in one lane draws them as marks.
 const STACK_MAX: u32 = 3;

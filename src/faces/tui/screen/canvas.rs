@@ -7,7 +7,8 @@ use ratatui::style::Style;
 use podlab_app::picture::ink::Ink;
 use podlab_app::picture::phrase::Phrase;
 
-use crate::matrix::palette::{self, InkStyle};
+use crate::matrix::palette;
+use crate::matrix::palette::InkStyle;
 use crate::theme::Theme;
 use crate::widget::text;
 

@@ -1,36 +1,58 @@
-//! Compares the two copies of a session after a fork: their pictures, and the objects that differ.
+//! Draws [`compare`](podlab_app::screen::compare) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Constraint::{Fill, Length};
 use ratatui::layout::{Layout, Rect};
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::pane::compare::{Branch, States, branches, differences, state_in};
-use podlab_app::picture::figure::Figure;
 use podlab_app::picture::scene;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::compare::Compare;
 use podlab_app::symbols::Meaning;
-use podlab_app::web::command::{Button, Command, Key};
-use podlab_app::web::content::{self, Content, Difference, Remark, View};
 use podlab_picture::Picture;
 
-use super::Screen;
-use super::ui_command::{TimeCommand, UiCommand};
-use crate::hit::HitAreas;
-use crate::matrix::{Density, Drawing};
+use super::{Draw, HitAreas};
+use crate::matrix::Drawing;
+use crate::memory::Density;
 use crate::screen_context::ScreenContext;
 use crate::widget::{scroll, text};
-
-#[derive(Default)]
-pub struct Compare {
-    top: usize,
-}
 
 /// Two pictures side by side need so many columns, and one above the other so many rows.
 const BESIDE_WIDTH_MIN: u16 = 76;
 const STACKED_HEIGHT_MIN: u16 = 28;
 /// A lower pane has only the rows.
 const PICTURE_HEIGHT_MIN: u16 = 10;
+
+impl Draw for Compare {
+    fn translate(&self, command: &Command, context: &ScreenContext<'_>) -> Option<Vec<Command>> {
+        let branches = branches(context)?;
+        let rows = Areas::new(context.body, &branches).rows[0].height;
+        scroll::to(self.top, command, differences(&branches).len(), rows.into())
+    }
+
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
+        let Some(branches) = branches(context) else { return };
+        let areas = Areas::new(area, &branches);
+        draw_pictures(context, &branches, areas.pictures, buffer);
+
+        let names = differences(&branches);
+        let count = context.locale.with("compare-count", &[("count", names.len().into())]);
+        let sides = format!(" {}", context.text("compare-sides"));
+        let line = context.spans(vec![(count, Meaning::Accent), (sides, Meaning::Muted)]);
+        text::put(buffer, areas.count, 0, &line);
+
+        let top = self.top.min(names.len().saturating_sub(areas.rows[0].height.into()));
+        for (branch, area) in branches.iter().zip(areas.rows) {
+            draw_rows(context, &names[top..], &branch.states, area, buffer);
+        }
+    }
+}
 
 /// The parts of the screen, with A before B.
 struct Areas {
@@ -41,7 +63,6 @@ struct Areas {
 }
 
 impl Areas {
-    /// They do not depend on the number of rows, so that the pictures keep their size.
     fn new(area: Rect, branches: &[Branch<'_>; 2]) -> Self {
         let below = match area.height {
             ..PICTURE_HEIGHT_MIN => area.height,
@@ -123,83 +144,5 @@ fn draw_rows(
             (format!(" {symbol} {state}"), meaning),
         ]);
         text::put(buffer, inside, row, &line);
-    }
-}
-
-impl Screen for Compare {
-    fn name(&self) -> ScreenName {
-        ScreenName::Compare
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text("compare-title")
-    }
-
-    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let (count, page) = branches(context).map_or((0, 0), |branches| {
-            (differences(&branches).len(), Areas::new(context.body, &branches).rows[0].height)
-        });
-        if let Some(top) = scroll::scrolled(self.top, action, count, page.into()) {
-            self.top = top;
-            return vec![UiCommand::Handled];
-        }
-
-        match action {
-            Action::SwapBranches => vec![UiCommand::Time(TimeCommand::SwapBranches)],
-            Action::DropBranch => vec![UiCommand::Time(TimeCommand::DropBranch)],
-            _ => Vec::new(),
-        }
-    }
-
-    fn paint(
-        &self,
-        context: &ScreenContext<'_>,
-        area: Rect,
-        buffer: &mut Buffer,
-        _: &mut HitAreas,
-    ) {
-        let Some(branches) = branches(context) else { return };
-        let areas = Areas::new(area, &branches);
-        draw_pictures(context, &branches, areas.pictures, buffer);
-
-        let names = differences(&branches);
-        let count = context.locale.with("compare-count", &[("count", names.len().into())]);
-        let sides = format!(" {}", context.text("compare-sides"));
-        let line = context.spans(vec![(count, Meaning::Accent), (sides, Meaning::Muted)]);
-        text::put(buffer, areas.count, 0, &line);
-
-        let top = self.top.min(names.len().saturating_sub(areas.rows[0].height.into()));
-        for (branch, area) in branches.iter().zip(areas.rows) {
-            draw_rows(context, &names[top..], &branch.states, area, buffer);
-        }
-    }
-
-    fn for_page(&self, context: &ScreenContext<'_>) -> Option<Content> {
-        let both = branches(context)?;
-        let differences = differences(&both).into_iter().map(|name| {
-            let states = both.iter().map(|branch| state_in(context, &branch.states, name));
-            Difference {
-                name: name.clone(),
-                states: states.map(|(text, meaning)| Remark { text, meaning }).collect(),
-            }
-        });
-        let differences: Vec<Difference> = differences.collect();
-
-        let branches = both.iter().map(|Branch { caption, session, is_in_front, .. }| {
-            let picture = Picture::of(session.cluster(), &scene::options(context, session));
-            let figure = Figure::of(&picture, &scene::look(context, session));
-            content::Branch { name: caption.clone(), is_in_front: *is_in_front, figure }
-        });
-        let button = |text, key| Button::new(context.text(text), Command::Press { key });
-        View::Branches {
-            branches: branches.collect(),
-            summary: context.locale.with("compare-count", &[("count", differences.len().into())]),
-            differences,
-            buttons: vec![
-                button("page-swap", Key::SwapBranches),
-                button("page-drop", Key::DropBranch),
-            ],
-        }
-        .into()
     }
 }

@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::guidance::assessment::{self, Way};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
@@ -118,7 +118,7 @@ impl<'a> Sheet<'a> {
         if let Some(way) = &way {
             self.add_markdown(&way.sentence(&self.context));
             if !matches!(way, Way::There { .. }) {
-                let target = Target::Button(Action::Enter);
+                let target = Target::Button(Command::Enter);
                 let spot =
                     |line| Spot { line, column: 0, width: self.columns, target: target.clone() };
                 self.spots.extend((0..self.lines.len()).map(spot));
@@ -151,7 +151,7 @@ impl<'a> Sheet<'a> {
                 let start = std::mem::replace(&mut head, " ".repeat(indent));
                 line.spans.insert(0, Span::styled(start, self.context.style(meaning)));
 
-                let target = Target::Button(Action::Answer(index));
+                let target = Target::Button(Command::Answer(index));
                 self.spots.push(Spot {
                     line: self.lines.len(),
                     column: 0,
@@ -167,9 +167,9 @@ impl<'a> Sheet<'a> {
     fn add_buttons(&mut self) {
         let theme = self.context.theme;
         let buttons = [
-            (theme.pick("←", "<"), "exam-previous", Action::Left),
-            (theme.pick("→", ">"), "exam-next", Action::Right),
-            ("F", "key-flag", Action::Flag),
+            (theme.pick("←", "<"), "exam-previous", Command::Left),
+            (theme.pick("→", ">"), "exam-next", Command::Right),
+            ("F", "key-flag", Command::Flag),
         ];
 
         self.lines.push(Line::default());
@@ -206,7 +206,7 @@ impl<'a> Sheet<'a> {
                 Some(_) => Meaning::Text,
                 None => Meaning::Muted,
             };
-            let target = Target::Button(Action::Select(index));
+            let target = Target::Button(Command::Select(index));
             self.push(format!(" {:>digits$}{mark}", index + 1), meaning, Some(target));
         }
     }

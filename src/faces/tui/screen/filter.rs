@@ -1,58 +1,20 @@
-//! The filter line at the bottom. The screen behind filters or searches while the user types.
+//! Draws [`filter`](podlab_app::screen::filter) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::widgets::{Clear, Widget};
 
-use podlab_app::action::Action;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::filter::Filter;
 use podlab_app::symbols::Meaning;
 
-use super::ui_command::UiCommand;
-use super::{Cover, Screen};
+use super::{Cover, Draw};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::widget::input::Input;
 use crate::widget::text;
 
-pub struct Filter {
-    input: Input,
-}
-
-impl Filter {
-    /// A filter line that begins with the previous filter.
-    #[must_use]
-    pub fn new(before: &str) -> Self {
-        Self { input: Input::of(before) }
-    }
-}
-
-impl Screen for Filter {
-    fn name(&self) -> ScreenName {
-        ScreenName::Filter
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text("filter-title")
-    }
-
+impl Draw for Filter {
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
         Cover::Line
-    }
-
-    fn update(&mut self, action: &Action, _context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        match action {
-            Action::Enter => vec![UiCommand::CloseWithText(self.input.search_text())],
-            Action::Back | Action::Interrupt => vec![UiCommand::CloseWithText(String::new())],
-            Action::Key(key) if self.input.key(key) => {
-                vec![UiCommand::SendText(self.input.search_text())]
-            }
-            Action::Paste(pasted) => {
-                self.input.insert(pasted);
-                vec![UiCommand::SendText(self.input.search_text())]
-            }
-            _ => vec![UiCommand::Handled],
-        }
     }
 
     fn paint(

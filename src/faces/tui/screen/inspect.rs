@@ -1,76 +1,115 @@
-//! The containers of a Pod from inside: processes, signals, ports, files, resource usage, logs.
+//! Draws [`inspect`](podlab_app::screen::inspect) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_app::action::Action;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::command::Command;
+use podlab_app::gauge;
+use podlab_app::screen::inspect::InspectScreen;
 use podlab_app::symbols::Meaning;
 use podlab_explain::inspect::inspect_pod;
 use podlab_explain::{ContainerInspection, PodInspection};
 use podlab_model::ObjectKey;
 use podlab_session::{ContainerState, ProcessInfo, Sample, SignalOutcome};
 
-use super::ui_command::UiCommand;
-use super::{Screen, object_actions};
+use super::Draw;
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
-use crate::widget::{gauge, pane, scroll, sparkline, text};
+use crate::widget::{pane, scroll, sparkline, text};
 
 /// The smallest width for two columns.
 const TWO_COLUMNS: u16 = 104;
 /// The width of the label before a gauge.
 const LABEL: usize = 8;
+/// Without a limit, a full bar is at least one CPU or 256Mi, so that an idle container looks idle.
+const CPU_SCALE_MIN: u64 = 1_000;
+const MEMORY_SCALE_MIN: u64 = 256 << 20;
 
-/// The containers of one Pod.
-pub(crate) struct InspectScreen {
-    key: ObjectKey,
-    container: usize,
-    top: usize,
-}
-
-impl InspectScreen {
-    #[must_use]
-    pub(crate) fn of(key: ObjectKey) -> Self {
-        Self { key, container: 0, top: 0 }
+impl Draw for InspectScreen {
+    fn translate(&self, command: &Command, context: &ScreenContext<'_>) -> Option<Vec<Command>> {
+        let inside = inspect_pod(context.cluster()?, &self.key)?;
+        let available = available(context.body);
+        let count =
+            columns(self, context, &inside, available).iter().map(Vec::len).max().unwrap_or(0);
+        scroll::to(self.top, command, count, available.height.into())
     }
 
-    /// The selected container, in one column or two.
-    fn columns(
+    fn paint(
         &self,
         context: &ScreenContext<'_>,
-        inside: &PodInspection,
         area: Rect,
-    ) -> Vec<Vec<Line<'static>>> {
-        let Some(container) =
-            inside.containers.get(self.container % inside.containers.len().max(1))
-        else {
-            return vec![vec![context.line(context.text("inside-none"), Meaning::Muted)]];
+        buffer: &mut Buffer,
+        _: &mut HitAreas,
+    ) {
+        let inspection = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
+        let place = inspection
+            .as_ref()
+            .map(|inspection| format!("  {}  {}", inspection.node, inspection.ip))
+            .unwrap_or_default();
+        let caption = format!("{}{place}", self.key.name);
+        let frame = pane::section(buffer, area, context.theme, &caption, pane::Focus::Here);
+        let Some(inspection) = inspection else {
+            pane::placeholder(buffer, frame, context.theme, &context.text("inside-none"));
+            return;
         };
-
-        let is_wide = area.width >= TWO_COLUMNS;
-        let width = usize::from(if is_wide { area.width / 2 - 1 } else { area.width });
-        let mut left = state(context, container, width);
-        left.extend(resource_usage(context, &self.key, container, width));
-        left.extend(processes(context, container, width));
-        left.extend(signals(context, container, width));
-        let mut right = ports_and_files(context, container, width);
-        right.extend(log(context, container, width));
-
-        if is_wide {
-            vec![left, right]
-        } else {
-            left.extend(right);
-            vec![left]
+        let mut column = 1;
+        for (number, container) in inspection.containers.iter().enumerate() {
+            let is_selected = number == self.container % inspection.containers.len();
+            let meaning = if is_selected { Meaning::Selected } else { Meaning::Muted };
+            let name = format!(" {} ", container.name);
+            text::put_at(buffer, frame, (column, 0), &name, context.style(meaning));
+            column += text::width(&name) as u16 + 1;
         }
-    }
 
-    /// The area below the row of tabs.
-    fn available(area: Rect) -> Rect {
-        let inside = pane::inside(area);
-        Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside }
+        let available = available(area);
+        let columns = columns(self, context, &inspection, available);
+        let count = columns.iter().map(Vec::len).max().unwrap_or(0);
+        let top = self.top.min(count.saturating_sub(usize::from(available.height)));
+        let width = available.width / columns.len().max(1) as u16;
+        for (number, lines) in (0..).zip(&columns) {
+            let part = Rect {
+                x: available.x + number * width + number,
+                width: width.saturating_sub(number),
+                ..available
+            };
+            text::put_lines(buffer, part, lines.get(top..).unwrap_or_default());
+        }
+        scroll::bar(buffer, available, context.theme, top, count);
     }
+}
+
+fn columns(
+    screen: &InspectScreen,
+    context: &ScreenContext<'_>,
+    inside: &PodInspection,
+    area: Rect,
+) -> Vec<Vec<Line<'static>>> {
+    let Some(container) = inside.containers.get(screen.container % inside.containers.len().max(1))
+    else {
+        return vec![vec![context.line(context.text("inside-none"), Meaning::Muted)]];
+    };
+
+    let is_wide = area.width >= TWO_COLUMNS;
+    let width = usize::from(if is_wide { area.width / 2 - 1 } else { area.width });
+    let mut left = state(context, container, width);
+    left.extend(resource_usage(context, &screen.key, container, width));
+    left.extend(processes(context, container, width));
+    left.extend(signals(context, container, width));
+    let mut right = ports_and_files(context, container, width);
+    right.extend(log(context, container, width));
+
+    if is_wide {
+        vec![left, right]
+    } else {
+        left.extend(right);
+        vec![left]
+    }
+}
+
+fn available(area: Rect) -> Rect {
+    let inside = pane::inside(area);
+    Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside }
 }
 
 /// A heading with its lines, or with a note that there are none.
@@ -126,10 +165,6 @@ fn mebibytes(bytes: u64) -> String {
     }
 }
 
-/// Without a limit, a full bar is at least one CPU or 256Mi, so that an idle container looks idle.
-const CPU_SCALE_MIN: u64 = 1_000;
-const MEMORY_SCALE_MIN: u64 = 256 << 20;
-
 /// A gauge of a value and its limit, with a sparkline of the last minutes.
 fn gauge_line(
     context: &ScreenContext<'_>,
@@ -141,8 +176,10 @@ fn gauge_line(
     width: usize,
 ) -> Line<'static> {
     let meaning = limit.map_or(Meaning::Text, |limit| gauge::meaning(used, limit));
-    let bar =
-        limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
+    let bar = limit.map_or_else(
+        || " ".repeat(10),
+        |limit| gauge::bar(context.theme.symbols(), used, limit, 10),
+    );
     let available = width.saturating_sub(LABEL + 10 + 20 + 3);
     // The sparkline is scaled to the limit, so that it shows how close the container came.
     let most = limit.unwrap_or(scale_min).max(values.iter().copied().max().unwrap_or(0));
@@ -338,84 +375,4 @@ fn log(
         ])
     });
     section(context, "inside-log", lines.collect())
-}
-
-impl Screen for InspectScreen {
-    fn name(&self) -> ScreenName {
-        ScreenName::Inspect
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        format!("{} {}", context.text("inside-title"), self.key.name)
-    }
-
-    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let inside = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
-        let available = Self::available(context.body);
-        let columns = inside
-            .as_ref()
-            .map_or_else(Vec::new, |inside| self.columns(context, inside, available));
-        let count = columns.iter().map(Vec::len).max().unwrap_or(0);
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(available.height))
-        {
-            self.top = top;
-            return vec![UiCommand::Handled];
-        }
-
-        match action {
-            Action::Cycle => {
-                let containers = inside.map_or(0, |inside| inside.containers.len());
-                self.container = (self.container + 1) % containers.max(1);
-                self.top = 0;
-                vec![UiCommand::Handled]
-            }
-            Action::Back | Action::Inspect => vec![UiCommand::Close],
-            _ => object_actions::commands(action, &self.key, context),
-        }
-    }
-
-    fn paint(
-        &self,
-        context: &ScreenContext<'_>,
-        area: Rect,
-        buffer: &mut Buffer,
-        _: &mut HitAreas,
-    ) {
-        let inspection = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
-        let place = inspection
-            .as_ref()
-            .map(|inspection| format!("  {}  {}", inspection.node, inspection.ip))
-            .unwrap_or_default();
-        let caption = format!("{}{place}", self.key.name);
-        let frame = pane::section(buffer, area, context.theme, &caption, pane::Focus::Here);
-        let Some(inspection) = inspection else {
-            pane::placeholder(buffer, frame, context.theme, &context.text("inside-none"));
-            return;
-        };
-
-        // A tab for each container.
-        let mut column = 1;
-        for (number, container) in inspection.containers.iter().enumerate() {
-            let is_selected = number == self.container % inspection.containers.len();
-            let meaning = if is_selected { Meaning::Selected } else { Meaning::Muted };
-            let name = format!(" {} ", container.name);
-            text::put_at(buffer, frame, (column, 0), &name, context.style(meaning));
-            column += text::width(&name) as u16 + 1;
-        }
-
-        let available = Self::available(area);
-        let columns = self.columns(context, &inspection, available);
-        let count = columns.iter().map(Vec::len).max().unwrap_or(0);
-        let top = self.top.min(count.saturating_sub(usize::from(available.height)));
-        let width = available.width / columns.len().max(1) as u16;
-        for (number, lines) in (0..).zip(&columns) {
-            let part = Rect {
-                x: available.x + number * width + number,
-                width: width.saturating_sub(number),
-                ..available
-            };
-            text::put_lines(buffer, part, lines.get(top..).unwrap_or_default());
-        }
-        scroll::bar(buffer, available, context.theme, top, count);
-    }
 }

@@ -1,59 +1,20 @@
-//! Selection of a namespace.
+//! Draws [`namespaces`](podlab_app::screen::namespaces) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::Screen;
+use podlab_app::screen::namespaces::Namespaces;
 use podlab_app::symbols::Meaning;
 
-use super::ui_command::UiCommand;
-use super::{Cover, Screen};
+use super::{Cover, Draw};
 use crate::hit::HitAreas;
 use crate::screen_context::ScreenContext;
 use crate::widget::{pane, scroll, text};
 
-#[derive(Default)]
-pub struct Namespaces {
-    cursor: usize,
-}
-
-impl Namespaces {
-    /// The namespaces, after an empty name that stands for all.
-    fn items(context: &ScreenContext<'_>) -> Vec<String> {
-        let known = context
-            .active
-            .map(|active| active.object_cache.namespaces(active.session.cluster()))
-            .unwrap_or_default();
-        [String::new()].into_iter().chain(known).collect()
-    }
-}
-
-impl Screen for Namespaces {
-    fn name(&self) -> ScreenName {
-        ScreenName::Namespaces
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text("key-namespace")
-    }
-
+impl Draw for Namespaces {
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
         Cover::Box { width: 40, height: 60 }
-    }
-
-    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let items = Self::items(context);
-        if let Some(cursor) = scroll::moved(self.cursor, action, items.len(), 10) {
-            self.cursor = cursor;
-            return vec![UiCommand::Handled];
-        }
-        match action {
-            Action::Enter => {
-                vec![UiCommand::CloseWithText(items.get(self.cursor).cloned().unwrap_or_default())]
-            }
-            _ => Vec::new(),
-        }
     }
 
     fn paint(

@@ -2,18 +2,19 @@
 
 use ratatui::layout::{Rect, Size};
 
-use podlab_app::guidance::{story, summary};
+use podlab_app::guidance::summary;
 use podlab_app::picture::scene;
 use podlab_app::state::preferences::{CellSize, Preferences};
 use podlab_app::state::room::Occasion;
+use podlab_app::story;
 use podlab_scenario::Lesson;
 use podlab_scenario::staging::Staging;
 
 use super::story::{Need, Story};
 use super::story_pane::text_area;
-use super::topology::scene::{Scene, Steadiness};
+use super::topology::scene::Scene;
 use super::{BESIDE_MIN, panes, tasks};
-use crate::matrix::Density;
+use crate::memory::{Density, Steadiness};
 use crate::screen_context::ScreenContext;
 use crate::widget::task_bar;
 
@@ -39,8 +40,7 @@ pub(crate) fn of_story(context: &ScreenContext<'_>, room: Size) -> Option<CellSi
     let active = context.active?;
     let lesson = active.session.lesson();
     let is_exam = panes::is_exam(context);
-    if lesson.is_sandbox() || active.view().shows_table || lesson.assessment().is_some() && !is_exam
-    {
+    if lesson.is_sandbox() || context.shows_table() || lesson.assessment().is_some() && !is_exam {
         return None;
     }
 
@@ -54,7 +54,11 @@ pub(crate) fn of_story(context: &ScreenContext<'_>, room: Size) -> Option<CellSi
         || scene::picture(context, session, &mut scene::options(context, session), None).is_empty();
     // A timeline may create the subject of the first step in a moment.
     let is_awaited = lesson.shown() == 0 && !session.scenario().spec().timeline.is_empty();
-    let may_yield = !is_exam && !is_awaited && !view.covers_lesson && context.hall().is_none();
+    let may_yield = !is_exam
+        && !is_awaited
+        && context.sight.view.is_none()
+        && context.sight.aside.is_none()
+        && context.hall().is_none();
     let is_picture_empty = may_yield && view.room.stays_empty(lesson.shown(), is_empty);
 
     let occasion = Occasion {
@@ -89,12 +93,7 @@ fn of_task(context: &ScreenContext<'_>, room: Size, columns: u16) -> CellSize {
 }
 
 fn story_in<'s>(context: &'s ScreenContext<'s>, lesson: &'s Lesson, pane: u16) -> Story<'s> {
-    Story {
-        context,
-        lesson,
-        option: None,
-        columns: text_area(Rect::new(0, 0, pane, 0)).width.into(),
-    }
+    Story { context, lesson, columns: text_area(Rect::new(0, 0, pane, 0)).width.into() }
 }
 
 /// The narrowest pane that breaks no word of the step's commands. A word that is wider than the

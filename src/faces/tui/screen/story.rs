@@ -1,15 +1,18 @@
 //! Renders the story of a lesson: steps, questions, hints, wrong answers and the debrief.
 
+use podlab_app::guidance::timed_goal::{self, GoalReport};
 use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
-use podlab_app::guidance::question::Verdict;
-use podlab_app::guidance::story::{Part, StepText};
+use podlab_app::guidance::question::{self, Verdict};
+use podlab_app::guidance::step_text::StepText;
 use podlab_app::guidance::summary::{self, Debrief};
-use podlab_app::guidance::{ending, obstacle, question, story, unmet};
+use podlab_app::guidance::{ending, unmet};
 use podlab_app::lab::board::requirements;
+use podlab_app::story::{self, Part};
 use podlab_app::symbols::Meaning;
+use podlab_app::why::obstacle;
 use podlab_scenario::markdown::Node;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss, board};
@@ -23,8 +26,7 @@ use crate::widget::text;
 pub struct Story<'s> {
     pub context: &'s ScreenContext<'s>,
     pub lesson: &'s Lesson,
-    /// The selected option of the question.
-    pub option: Option<usize>,
+
     pub columns: usize,
 }
 
@@ -127,6 +129,15 @@ impl Story<'_> {
         Typeset { story, code, next_lesson, choices, assignment, word_columns }
     }
 
+    /// Some parts of one step, for a guide that has no story around them.
+    pub(super) fn excerpt(&self, parts: &[Part]) -> RenderedStory {
+        let mut story = Draft::default();
+        for part in parts {
+            self.add(*part, &mut story);
+        }
+        RenderedStory { lines: story.text.lines, ..story.parts }
+    }
+
     pub(super) fn need(&self) -> Need {
         let (context, lesson) = (self.context, self.lesson);
         let step = lesson.scenario().spec().steps.get(lesson.shown());
@@ -196,6 +207,15 @@ impl Story<'_> {
                 let text = obstacle::hint(context, lesson, step, index);
                 story.add_remark(self.section(&heading, Meaning::Key, &text));
             }
+            Part::Goal { step } => self.add_goal(step, story),
+            Part::Solution { step } => {
+                let commands = timed_goal::solution(context, lesson, step);
+                story.add_remark(self.section(
+                    &context.text("playback-solution"),
+                    Meaning::Key,
+                    &commands,
+                ));
+            }
             Part::LostGoal { step } => self.add_missed_goal(step, story),
             Part::Mistake { index } => {
                 let symbol = context.theme.symbol(Meaning::Warning);
@@ -250,6 +270,27 @@ impl Story<'_> {
         passage
     }
 
+    fn add_goal(&self, step: usize, story: &mut Draft) {
+        let Some(report) = GoalReport::of(self.context, self.lesson, step) else { return };
+        let theme = self.context.theme;
+        let entries = report.checklist.iter().enumerate().flat_map(|(index, entry)| {
+            let mark = if entry.meaning == Meaning::Good {
+                theme.symbol(Meaning::Good)
+            } else {
+                theme.pick("○", "o")
+            };
+            // The parts stand below the title.
+            let indent = if index == 0 { "" } else { "  " };
+            self.item(&format!("{indent}{mark} "), &entry.text, entry.meaning)
+        });
+
+        let mut text = Passage::from(Vec::from_iter(entries));
+        if let Some(state) = report.state {
+            text = text.followed_by(self.tinted(&state.text, state.meaning));
+        }
+        story.add_remark(text);
+    }
+
     fn add_missed_goal(&self, step: usize, story: &mut Draft) {
         let context = self.context;
         let GoalState::Missed { why, .. } = &self.lesson.steps()[step].goal else { return };
@@ -268,12 +309,7 @@ impl Story<'_> {
     fn open_question(&self) -> Option<Question> {
         self.lesson.shown_question()?;
         let asked = question::asked(self.context, self.lesson, self.lesson.shown())?;
-        let marks = |place: usize| match self.option {
-            Some(selected) if selected == place => {
-                (self.context.theme.pointer(true).to_owned(), Meaning::Selected)
-            }
-            _ => ((place + 1).to_string(), Meaning::Text),
-        };
+        let marks = |place: usize| ((place + 1).to_string(), Meaning::Text);
         Some(self.question(&asked, marks))
     }
 

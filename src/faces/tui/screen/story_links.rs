@@ -8,7 +8,7 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::text::Line;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::guidance::story_code::{BlockCommand, is_inline_command, named_key};
 use podlab_app::guidance::story_commands;
 use podlab_app::symbols::Meaning;
@@ -124,7 +124,7 @@ pub(super) fn paint_more(
     let id = if context.is_beside_program() { "story-more-beside" } else { "story-more" };
     let more = format!("{} {}", context.theme.pick("↓", "v"), context.text(id));
     text::put_at(buffer, row, (0, 0), &more, context.style(Meaning::Key));
-    hits.add(row, Target::Button(Action::PageDown));
+    hits.add(row, Target::Button(Command::PageDown));
 }
 
 pub(super) struct PlacedCommand {

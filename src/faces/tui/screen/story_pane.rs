@@ -1,4 +1,4 @@
-//! The pane of the story: which part of it is visible, and which option of a question is selected.
+//! The pane of the story: which part of it is visible.
 
 use std::ops::Range;
 
@@ -6,51 +6,23 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 
-use podlab_app::action::Action;
-use podlab_app::guidance::{ending, obstacle, question, story_commands, summary};
+use podlab_app::command::Command;
+use podlab_app::guidance::{question, story_commands, summary};
 use podlab_app::state::terminals::{self, Terminals};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::why::obstacle;
 use podlab_scenario::Lesson;
+use podlab_session::Session;
 
+use super::panes;
 use super::story::{RenderedStory, Story, Typeset};
-use super::story_links::{PlacedCommand, Prose};
-use super::ui_command::UiCommand;
-use super::{panes, story_links};
+use super::story_links::{self, PlacedCommand, Prose};
 use crate::hit::HitAreas;
+use crate::memory::{StoryContent, StoryPane, StoryPosition};
 use crate::screen_context::ScreenContext;
 use crate::typeset::passage::Code;
 use crate::widget::{pane, scroll, text};
-
-#[derive(Clone, Copy, Default)]
-pub(crate) struct StoryPane {
-    /// What `position` and `option` refer to. They are forgotten when it changes, so that what is
-    /// new comes into view.
-    content: Content,
-    position: Position,
-    option: Option<usize>,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-struct Content {
-    step: usize,
-    remarks: usize,
-    is_revealed: bool,
-    is_reading_more: bool,
-    columns: u16,
-}
-
-#[derive(Clone, Copy, Default)]
-enum Position {
-    #[default]
-    Newest,
-    Explanation,
-    /// It was scrolled there after this many commands. After the next, it follows them again.
-    Line {
-        top: usize,
-        commands: usize,
-    },
-}
 
 /// The story as it is on the screen.
 struct Page {
@@ -131,11 +103,11 @@ impl Page {
         for (row, line) in area.rows().zip(lines) {
             if let Some(option) = options.iter().position(|lines| lines.contains(&line)) {
                 buffer.set_style(row, Style::new().remove_modifier(Modifier::UNDERLINED));
-                hits.add(row, Target::Choice(option));
+                hits.add(row, Target::Button(Command::Answer(option)));
             } else if self.choices.contains(&line) {
-                hits.add(row, Target::Button(Action::Answer(line - self.choices.start)));
+                hits.add(row, Target::Button(Command::Answer(line - self.choices.start)));
             } else if self.next_lesson.as_ref().is_some_and(|lines| lines.contains(&line)) {
-                hits.add(row, Target::Button(Action::NextLesson));
+                hits.add(row, Target::Button(Command::NextLesson));
             }
         }
     }
@@ -213,9 +185,13 @@ impl StoryPane {
             + usize::from(lesson.is_lost())
             + usize::from(is_blocked);
         let is_revealed = question::is_revealed(context, lesson, lesson.shown());
-        let content = Content {
+        let content = StoryContent {
             step: lesson.shown(),
             remarks,
+            is_answered: lesson
+                .steps()
+                .get(lesson.shown())
+                .is_some_and(|step| step.answer.is_some()),
             is_revealed,
             is_reading_more: summary::is_reading_more(context),
             columns: area.width,
@@ -225,14 +201,17 @@ impl StoryPane {
         let is_same_step = (content.step, remarks) == (self.content.step, self.content.remarks);
         match self.position {
             _ if content == self.content => self,
-            Position::Explanation if is_same_step => Self { content, ..self },
+            _ if is_same_step && content.is_answered && !self.content.is_answered => {
+                Self { content, position: StoryPosition::Explanation }
+            }
+            StoryPosition::Explanation if is_same_step => Self { content, ..self },
             _ => Self { content, ..Self::default() },
         }
     }
 
     fn page(&self, context: &ScreenContext<'_>, lesson: &Lesson, area: Rect) -> Page {
         let area = text_area(area);
-        let story = Story { context, lesson, option: self.option, columns: area.width.into() };
+        let story = Story { context, lesson, columns: area.width.into() };
         let Typeset { story, code, next_lesson, choices, assignment, .. } = story.typeset();
 
         // The note that there is more would take the very row that the last line needs.
@@ -241,21 +220,21 @@ impl StoryPane {
         let mut page =
             Page { top: story.task.start, story, code, next_lesson, choices, assignment, height };
         let part = match self.position {
-            Position::Line { top, commands } if commands == command_count(context) => {
+            StoryPosition::Line { top, commands } if commands == command_count(context) => {
                 Some(top..top + height)
             }
             _ if let Some(rows) = page.beside_editor(context) => {
                 page.story.remark.clone().or(Some(rows))
             }
-            Position::Line { top, .. } => {
+            StoryPosition::Line { top, .. } => {
                 page.top = top.max(page.top);
                 page.story.remark.clone().or_else(|| page.next_part(context, lesson))
             }
-            Position::Explanation => {
+            StoryPosition::Explanation => {
                 let explanation = page.story.explanation.clone();
                 explanation.map(|rows| rows.start..rows.end.max(page.story.task.end))
             }
-            Position::Newest => page.story.remark.clone().or(page.next_part(context, lesson)),
+            StoryPosition::Newest => page.story.remark.clone().or(page.next_part(context, lesson)),
         };
 
         let top = part.map_or(page.top, |part| page.top_for(&part));
@@ -263,79 +242,34 @@ impl StoryPane {
         page
     }
 
-    /// Returns `None` for actions that do not concern the story.
-    pub(crate) fn update_in(
+    /// Takes what the story has to show now as seen, so that the next change can be told from it.
+    pub(crate) fn follow(&mut self, context: &ScreenContext<'_>, area: Rect) {
+        if let Some(session) = context.session() {
+            *self = self.refreshed(context, session.lesson(), area);
+        }
+    }
+
+    /// Scrolls for a move, and for enter while there is more to read. Returns whether it has.
+    pub(crate) fn scroll(
         &mut self,
-        action: &Action,
+        command: &Command,
         context: &ScreenContext<'_>,
         area: Rect,
-    ) -> Option<UiCommand> {
-        let lesson = context.session()?.lesson();
-        *self = self.refreshed(context, lesson, area);
+    ) -> bool {
+        let Some(lesson) = context.session().map(Session::lesson) else { return false };
+        self.follow(context, area);
         let page = self.page(context, lesson, area);
 
-        let top = match action {
-            Action::Answer(place) if summary::is_shown(context) => {
-                return summary::choices(context).get(*place).copied().map(UiCommand::Summary);
-            }
-            Action::Answer(option) => {
-                page.story.question.as_ref().and(page.story.options.get(*option))?;
-                return self.answer(context, lesson, *option);
-            }
-            // Enter does the first of these that is possible: answer, read on, leave the step.
-            Action::Enter if let Some(option) = self.option => {
-                return self.answer(context, lesson, option);
-            }
-            Action::Enter if let Some(top) = page.next_top() => top,
-            Action::Enter if let Some(next) = ending::next_lesson(context) => {
-                return Some(UiCommand::open_next(next, context.locale));
-            }
-            Action::Enter if lesson.is_finished() => return Some(UiCommand::Leave),
-            Action::Enter if let Some(next) = lesson.next_action() => {
-                return Some(UiCommand::Lesson(next));
-            }
-            Action::Enter if let Some(question) = &page.story.question => {
-                let top = page.top_for(question);
-                self.position = Position::Line { top, commands: command_count(context) };
-                return Some(UiCommand::ShowMessage(context.text("lesson-choose-first")));
-            }
-            Action::Enter => return None,
-            _ if let Some(top) = self.select(action, &page) => top,
-            _ => {
-                let top = scroll::scrolled(page.top, action, page.count(), page.height)?;
-                // Enter must not give an answer that is out of sight.
-                self.option = None;
-                top
-            }
+        let top = match command {
+            Command::Continue => page.next_top(),
+            _ => scroll::scrolled(page.top, command, page.count(), page.height),
         };
-
-        self.position = Position::Line { top, commands: command_count(context) };
-        Some(UiCommand::Handled)
-    }
-
-    fn answer(
-        &mut self,
-        context: &ScreenContext<'_>,
-        lesson: &Lesson,
-        place: usize,
-    ) -> Option<UiCommand> {
-        self.option = None;
-        self.position = Position::Explanation;
-        question::choose(context, lesson, place).map(UiCommand::Lesson)
-    }
-
-    /// Moves towards the question or among its options; returns the first visible line.
-    fn select(&mut self, action: &Action, page: &Page) -> Option<usize> {
-        let question = page.story.question.as_ref()?;
-        let count = page.story.options.len();
-        self.option = Some(match (action, self.option) {
-            (Action::Down, None) => 0,
-            (Action::Down, Some(option)) => (option + 1).min(count - 1),
-            (Action::Up, Some(option)) => option.checked_sub(1)?,
-            (Action::Select(option), _) if *option < count => *option,
-            _ => return None,
-        });
-        Some(page.top_for(question))
+        // Enter at a question brings it into view, and the app says that it wants a number.
+        let question = page.story.question.as_ref().filter(|_| *command == Command::Continue);
+        if let Some(top) = top.or(question.map(|question| page.top_for(question))) {
+            self.position = StoryPosition::Line { top, commands: command_count(context) };
+        }
+        top.is_some()
     }
 
     pub(crate) fn paint(

@@ -1,26 +1,28 @@
 //! The marks of Pods that change, and the requests that flow to them.
 
-use podlab_scenario::Language;
 use podlab_test_macros::slow;
 
-use super::{LARGE, SMALL, frame, plain, sandbox, seen};
+use super::{LARGE, SMALL, frame, seen};
 use crate::capture::picture;
 
-const SCALE: &str = "space ; 'scale deployment web --replicas=5' enter wait:500ms";
+const SCALE: &str = "space 'scale deployment web --replicas=5' enter wait:500ms";
 
 #[slow]
 #[test]
 fn whoever_scales_sees_it_without_leaving_the_shell() {
     for size in [SMALL, LARGE] {
         let shown = seen(SCALE, size);
-        assert!(shown.contains("●●●◐◐") && shown.matches("[◐ ").count() == 2, "{shown}");
+        assert!(
+            shown.matches('◐').count() >= 2 && (shown.contains("3/5") || shown.contains("3 of 5")),
+            "{shown}"
+        );
     }
 }
 
 #[slow]
 #[test]
 fn a_mark_fades_but_not_while_time_is_paused() {
-    let mut app = sandbox(plain(), Language::English);
+    let mut app = super::in_lesson_layout();
     let mut after = |keys: &str| picture::text(&frame(&mut app, keys, LARGE));
 
     after(SCALE);
@@ -31,7 +33,10 @@ fn a_mark_fades_but_not_while_time_is_paused() {
 #[slow]
 #[test]
 fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
-    let shown = seen("space ; 'delete pod -l app=web --wait=false' enter esc 2 wait:300ms", LARGE);
+    let shown = seen(
+        "space 'delete pod -l app=web --wait=false' enter esc ? ':topology' enter wait:300ms",
+        LARGE,
+    );
     let count = |mark| shown.matches(mark).count();
     assert_eq!((count(" -]"), count(" +]") + count(" new]")), (3, 3), "{shown}");
 }
@@ -39,11 +44,11 @@ fn a_deleted_pod_is_marked_and_so_is_its_replacement() {
 #[slow]
 #[test]
 fn lost_requests_are_shown_at_the_pod_that_loses_them() {
-    let healthy = seen("2 space wait:2s", LARGE);
+    let healthy = seen("? ':topology' enter space wait:2s", LARGE);
     assert!(healthy.contains("20/s served") && !healthy.contains('✘'), "{healthy}");
 
-    let shown = seen("space ; 'fault NodeDown node-2' enter wait:6s", LARGE);
-    assert!(shown.contains("Client visitors: ") && shown.contains("of 20 requests/s"), "{shown}");
+    let shown = seen("space 'fault NodeDown node-2' enter wait:6s", LARGE);
+    assert!(shown.contains("node-2 is off, so some requests to web fail"), "{shown}");
     let column =
         |wanted| shown.lines().find_map(|line| Some(line[..line.find(wanted)?].chars().count()));
     assert_eq!(column("✘ no answer"), column("✘ node-2"), "{shown}");

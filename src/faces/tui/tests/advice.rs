@@ -44,8 +44,7 @@ fn recommended(text: &str) -> String {
 #[slow]
 #[test]
 fn from_every_pane_the_keys_of_the_task_lead_back_and_then_on() {
-    let history = "? x 'node loses power' enter wait:2s ? x home enter";
-    for detour in [WHY, STORAGE, "? x", history, "? /", "'docs pod' enter", "? [ esc"] {
+    for detour in [WHY, STORAGE, "'docs' enter", "'docs pod' enter", "? [ esc"] {
         let mut learner = after(detour);
         for is_back in [false, true] {
             let panes = learner.panes();
@@ -66,7 +65,7 @@ fn the_task_recommends_no_key_that_an_editor_would_take() {
 #[slow]
 #[test]
 fn a_key_of_the_sheet_works_beside_every_pane_that_leaves_the_shell_its_keyboard() {
-    for detour in ["", WHY, "? /", "'ssh node-1' enter"] {
+    for detour in ["", WHY, "'docs' enter", "'ssh node-1' enter"] {
         let screen = after(detour).press("? x");
         assert!(screen.contains("type to search"), "{detour}\n{screen}");
     }
@@ -75,8 +74,8 @@ fn a_key_of_the_sheet_works_beside_every_pane_that_leaves_the_shell_its_keyboard
 #[slow]
 #[test]
 fn after_a_rewind_the_recommended_keys_resume() {
-    for before in ["?", STORAGE] {
-        let mut learner = after(&format!("{before} [ r"));
+    for before in ["", STORAGE] {
+        let mut learner = after(&format!("{before} ? [ r"));
         assert!(learner.session().pace().is_paused());
 
         let keys = recommended(&learner.screen());

@@ -38,7 +38,7 @@ fn a_forwarded_request_goes_straight_to_its_pod() {
 
 #[test]
 fn a_selector_marks_its_pods_until_the_next_command() {
-    let mut learner = Learner::at("empty-sandbox", LARGE);
+    let mut learner = Learner::in_lesson_like("empty-sandbox", LARGE);
     learner.run("for name in a b c; do kubectl run $name --image=nginx; done; sleep 20");
     learner.run("kubectl get pods -l 'run!=b' | wc -l");
     let shown = drawn(&learner, LARGE_PANE);

@@ -2,23 +2,26 @@
 
 use std::sync::LazyLock;
 
+use podlab_app::screen::challenge::ChallengeScreen;
+use podlab_app::screen::class::results::ResultList;
+use ratatui::buffer::Buffer;
+
+use podlab_app::command::Command;
+use podlab_app::command::dialog::Menu;
+use podlab_app::screen::class::message::MessageLine;
+use podlab_app::screen::class::roster::Roster;
+use podlab_app::screen::consent::{Consent, Question};
+use podlab_app::screen::editor::Editor;
+use podlab_app::screen::open::OpenScreen;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
 use podlab_scenario::{Language, Size, catalog, load};
 use podlab_session::Session;
 use podlab_test_macros::slow;
-use ratatui::buffer::Buffer;
 
 use super::learner::Learner;
 use super::{LESSON, SANDBOX, SMALL, app, plain};
 use crate::capture::picture;
-use crate::screen::Screen;
-use crate::screen::class::message::MessageLine;
-use crate::screen::class::roster::Roster;
-use crate::screen::consent::{Consent, Question};
-use crate::screen::editor::Editor;
-use crate::screen::menu::Menu;
-use crate::screen::ui_command::UiCommand;
 
 static HALL: LazyLock<Session> = LazyLock::new(|| {
     let lesson = catalog::find("pdu-gone").unwrap().unwrap();
@@ -31,49 +34,53 @@ static EXAM: LazyLock<Session> = LazyLock::new(|| {
 
 static SCENARIO: LazyLock<Session> =
     LazyLock::new(|| Session::open(catalog::find("pod-shutdown").unwrap().unwrap(), 1).unwrap());
+static CHALLENGE: LazyLock<Session> =
+    LazyLock::new(|| Session::open(catalog::find("harden").unwrap().unwrap(), 1).unwrap());
 
-fn after(session: Option<&Session>, keys: &str) -> Learner {
+/// A learner is large, and `opened` would have one on its stack for each arm.
+fn after(session: Option<&Session>, keys: &str) -> Box<Learner> {
     let mut app = app(Language::English, plain());
     if let Some(session) = session {
         app.attach(session.clone());
         app.session_mut().unwrap().pace_mut().resume();
     }
-    let mut learner = Learner::with(app, SMALL);
+    let mut learner = Box::new(Learner::with(app, SMALL));
     learner.press(keys);
     learner
 }
 
 /// For the screens that only a class, the user's computer or the plain mode opens.
-fn under(session: Option<&Session>, screen: impl Screen + 'static) -> Learner {
+fn under(session: Option<&Session>, screen: impl Into<OpenScreen>) -> Box<Learner> {
     let mut learner = after(session, "");
-    learner.app.ui.stack.push(Box::new(screen));
+    learner.app.workspace.push(screen);
     learner
 }
 
 /// A learner at this screen, and how many others lie between it and the shell.
-fn opened(screen: ScreenName) -> (Learner, usize) {
+fn opened(screen: ScreenName) -> (Box<Learner>, usize) {
     use ScreenName as S;
     let lesson = Some(&*LESSON);
     let (keys, between) = match screen {
         S::Home => return (after(None, ""), 0),
         S::Roster => return (under(None, Roster::default()), 0),
         S::Tasks => return (after(Some(&EXAM), ""), 0),
-        S::Hall => return (after(Some(&HALL), "? 2"), 0),
-        S::Rack => return (after(Some(&HALL), "? 2 ? right enter"), 0),
-        S::Server => return (after(Some(&HALL), "? 2 ? right enter enter"), 1),
-        S::Results => return (after(Some(&SCENARIO), "tab tab"), 0),
-        S::Source => return (after(Some(&SCENARIO), "tab tab tab"), 0),
-        S::Dashboard => ("", 0),
+        S::Hall => return (after(Some(&HALL), "? ':topology' enter"), 0),
+        S::Rack => return (after(Some(&HALL), "? ':topology' enter ? right enter"), 0),
+        S::Server => return (after(Some(&HALL), "? ':topology' enter ? right enter enter"), 1),
+        S::Results => return (after(Some(&SCENARIO), "esc tab tab"), 0),
+        S::Source => return (after(Some(&SCENARIO), "esc tab tab tab"), 0),
+        S::Challenge => return (under(Some(&CHALLENGE), ChallengeScreen::default()), 0),
         S::Timeline => ("tab", 0),
         S::Prevent => ("tab tab", 0),
-        S::Views => ("tab tab tab tab", 0),
+        S::About => ("':about' enter", 0),
         S::Inspector => ("enter", 0),
+        S::Ranking => return (under(lesson, ResultList::default()), 0),
         S::Message => return (under(lesson, MessageLine::new("Ada".into())), 0),
         S::Editor => {
-            return (under(lesson, Editor::new("a".into(), "", plain())), 0);
+            return (under(lesson, Editor::new("a".into(), "")), 0);
         }
         S::SearchMenu => {
-            let items = vec![("Green".to_owned(), UiCommand::Handled)];
+            let items = vec![("Green".to_owned(), Command::Handled)];
             return (under(lesson, Menu::new("Tea".into(), items).with_search(None)), 0);
         }
         S::Consent => {
@@ -81,17 +88,17 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
             return (under(lesson, Consent::new(&question)), 0);
         }
         S::Lesson | S::Prompt => ("", 0),
-        S::Topology => ("? 2", 0),
-        S::Table => ("? 3", 0),
-        S::Text => ("? d", 0),
-        S::Events => ("? 4", 0),
-        S::Trace => ("? 5", 0),
-        S::Scheduler => ("? 6", 0),
-        S::Etcd => ("? 7", 0),
-        S::Quota => ("? 8", 0),
+        S::Topology => ("? ':topology' enter", 0),
+        S::Table => ("? ':pods' enter", 0),
+        S::Text => ("':pods' enter d", 1),
+        S::Events => ("? ':timeline' enter", 0),
+        S::Trace => ("? ':trace' enter", 0),
+        S::Scheduler => ("? ':scheduler' enter", 0),
+        S::Etcd => ("? ':etcd' enter", 0),
+        S::Quota => ("? ':quota' enter", 0),
         S::Users => ("? U", 0),
         S::Flows => ("? ':flows' enter", 0),
-        S::Load => ("? 9", 0),
+        S::Load => ("? ':load' enter", 0),
         S::Usage => ("':usage' enter", 0),
         S::Storage => ("':storage' enter", 0),
         S::Releases => ("? v", 0),
@@ -101,30 +108,30 @@ fn opened(screen: ScreenName) -> (Learner, usize) {
         S::Services => ("':wiring' enter", 0),
         S::Dns => ("':dns' enter", 0),
         S::Route => ("? T", 0),
-        S::Inspect => ("? 3 i", 1),
+        S::Inspect => ("? ':pods' enter i", 1),
         S::Fault => ("? x 'power off' enter", 1),
         S::Failures => ("? x", 0),
-        S::Account => ("? x 'node loses power' enter wait:1s ? x home enter", 0),
         S::Why => ("? w", 0),
         S::Reference => ("'docs pvc' enter", 0),
-        S::Help => ("? ?", 0),
+        S::Help => ("? f1", 0),
         S::Tree => ("? o", 0),
         S::Compare => ("? f", 0),
         S::Confirm => ("ctrl-q", 0),
-        S::Namespaces => ("? 3 n", 1),
+        S::Namespaces => ("? ':pods' enter n", 1),
         S::Menu => ("? L", 0),
-        S::Command => ("? :", 0),
-        S::Filter => ("? 3 /", 1),
+        S::Sheet => ("?", 0),
+        S::Filter => ("? ':pods' enter /", 1),
     };
     (after(if is_on_dashboard(screen) { Some(&*SANDBOX) } else { lesson }, keys), between)
 }
 
 fn is_on_dashboard(screen: ScreenName) -> bool {
-    screen.is_dashboard_tab() || screen == ScreenName::Inspector
+    use ScreenName as S;
+    matches!(screen, S::Timeline | S::Results | S::Prevent | S::Source | S::About | S::Inspector)
 }
 
 fn is_open(learner: &Learner, screen: ScreenName) -> bool {
-    learner.app.ui.stack.contains(screen)
+    screen == ScreenName::Prompt || learner.app.workspace.contains(screen)
 }
 
 #[slow]
@@ -136,16 +143,21 @@ fn esc_leaves_every_screen_and_the_next_command_arrives_unchanged() {
     // The two homes have no shell.
     let screens = S::ALL.into_iter().filter(|it| !matches!(it, S::Home | S::Roster));
     for (screen, line) in screens.zip(lines.into_iter().cycle()) {
-        // On the dashboard, q asks whether to quit.
-        let line = if is_on_dashboard(screen) && line == "quota" { "xargs" } else { line };
         let (mut learner, between) = opened(screen);
         assert!(is_open(&learner, screen), "{screen:?}\n{}", learner.screen());
 
-        let shown = learner.press(&format!("{} '{line}'", "esc ".repeat(1 + between)));
-        let is_base = matches!(screen, S::Lesson | S::Dashboard | S::Tasks | S::Prompt);
+        // Beside the shell, the first esc only gives a tab the focus.
+        let is_beside_shell = learner.app.workspace.front() == S::Prompt
+            && learner.app.workspace.sight().view == Some(screen);
+        learner.press(&"esc ".repeat(1 + between + usize::from(is_beside_shell)));
+        // In the cluster, q asks whether to quit.
+        let is_in_cluster = learner.app.workspace.front() != S::Prompt;
+        let line = if is_in_cluster && line == "quota" { "xargs" } else { line };
+        let shown = learner.press(&format!("'{line}'"));
+        let is_base = matches!(screen, S::Lesson | S::Tasks | S::Prompt);
         assert_eq!(is_open(&learner, screen), is_base, "{screen:?}\n{shown}");
 
-        let terminal = learner.app.ui.active.as_ref().unwrap().terminal();
+        let terminal = learner.app.active.as_ref().unwrap().terminal();
         let typed = terminal.and_then(|it| Some(it.typed()?.text));
         assert_eq!(typed.as_deref(), Some(line), "{screen:?}\n{shown}");
     }
@@ -162,6 +174,7 @@ fn the_footer_of_every_screen_names_keys_that_help_and_that_quit() {
             let key = keys.find_map(|key| key.trim().strip_suffix(word));
             key.unwrap_or_else(|| panic!("no{word} on {screen:?}\n{shown}")).to_owned()
         };
+
         let (help, quit) = (key_for(&mut learner, " help"), key_for(&mut learner, " quit"));
 
         if screen != ScreenName::Help {
@@ -222,8 +235,10 @@ fn frame_after(screen: ScreenName, keys: &str) -> Option<Buffer> {
 fn every_key_of_a_footer_or_a_bar_does_something() {
     let mut dead = Vec::new();
     let mut count = 0;
-    // These two act only in a class, whose tests press their keys.
-    let is_of_class = |it: &ScreenName| matches!(it, ScreenName::Roster | ScreenName::Message);
+    // These act only in a class, whose tests press their keys.
+    let is_of_class = |it: &ScreenName| {
+        matches!(it, ScreenName::Roster | ScreenName::Message | ScreenName::Ranking)
+    };
     for screen in ScreenName::ALL.into_iter().filter(|it| !is_of_class(it)) {
         let after_keys = |keys: &str| frame_after(screen, keys);
         let shown = picture::text(&after_keys("").unwrap());

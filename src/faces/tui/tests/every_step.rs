@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use ratatui::layout::Size as Cells;
 
-use podlab_app::action::Action;
 use podlab_app::guidance::task::{Next, Task};
 use podlab_app::picture::scene;
 use podlab_app::screen_name::ScreenName;
@@ -23,9 +22,8 @@ use podlab_test_macros::slow;
 use super::learner::{Learner, Look};
 use super::web_steps::{Screens, is_core};
 use super::{LARGE, SMALL, long_output, suggestions, web_page};
-use crate::app::long_output::give_room_back;
-use crate::screen::topology::scene::{Scene, Steadiness};
-use crate::theme::{Colours, Theme};
+use crate::memory::Steadiness;
+use crate::screen::topology::scene::Scene;
 
 /// Plays a lesson, and calls `look` at the beginning of each step, after each command that was
 /// typed, and at the end.
@@ -63,7 +61,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
         flaws.push("a row is too wide".to_owned());
     }
 
-    let context = learner.app.ui.context(ScreenName::Prompt);
+    let context = learner.app.ui().context(ScreenName::Prompt);
     let task = Task::of(&context, &learner.app.hit_areas().seen).unwrap();
     let next = match task.next {
         Next::Nothing => String::new(),
@@ -73,7 +71,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
     let cut = [task.title, next].into_iter().filter(|text| !bar.contains(&squeezed(text)));
     flaws.extend(cut.map(|text| format!("the task is cut: {text}")));
 
-    if learner.app.ui.theme.glyphs == Glyphs::Ascii
+    if learner.app.tui.theme.glyphs == Glyphs::Ascii
         && learner.app.language() == Language::English
         && !layout.side.is_ascii()
     {
@@ -89,7 +87,7 @@ fn flaws(learner: &mut Learner, is_new_step: bool) -> Vec<String> {
 
     let question = learner.session().lesson().shown_question().cloned();
     if let Some(question) = question.filter(|_| is_new_step) {
-        learner.tell_story(&Action::Select(0));
+        learner.read_to_question();
         let story = squeezed(&learner.panes().story);
         let options = question.options.iter().map(|option| option.say.get(learner.app.language()));
         let hidden = options.filter(|option| !story.contains(&squeezed(option)));
@@ -159,7 +157,7 @@ impl FirstSights {
 
 /// A subject that a picture without bounds would draw, and that is not in the last frame.
 fn hidden_subject(learner: &Learner) -> Option<TopologyItem> {
-    let context = learner.app.ui.context(ScreenName::Prompt);
+    let context = learner.app.ui().context(ScreenName::Prompt);
     let whole = Scene::new(&context, Cells::new(240, 400), None, &Steadiness::default())?;
     let subjects = scene::options(&context, learner.session()).subject;
 
@@ -184,7 +182,7 @@ fn draw_all(part: usize, parts: usize) {
                 sights.add(learner);
             }
             // The story and the picture are judged with the room that esc gives back.
-            give_room_back(&mut learner.app.ui);
+            learner.app.tui.give_room_back(&mut learner.app.app);
             found.extend(super::subject::flaws(learner));
             found.extend(super::slip_notes::false_alarm(learner, command));
             if let Some(screens) = &mut on_laptop {
@@ -205,7 +203,7 @@ fn draw_all(part: usize, parts: usize) {
                     let glyphs = if (steps.len() + index) % 2 == 0 { glyphs } else { other };
                     learner.size = size;
                     learner.app.set_language(*language);
-                    learner.app.ui.theme = Theme { colours: Colours::None, glyphs };
+                    learner.app.set_glyphs(glyphs);
                     found.extend(flaws(learner, command.is_none()));
                 }
             }

@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use podlab_app::command::Command;
 use podlab_scenario::{Language, load};
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::mouse::{assert_shows, click, screen};
 use super::{LARGE, SCREENS, SMALL, app, frame, plain};
-use crate::app::App;
-use crate::screen::ui_command::UiCommand;
+use crate::TerminalApp;
 
-fn in_exam(language: Language) -> App {
+fn in_exam(language: Language) -> TerminalApp {
     let exam = load("hosts.yaml", include_str!("../../../../tests/it/lessons/attempt/hosts.yaml"))
         .unwrap();
     let mut app = app(language, plain());
@@ -47,11 +47,11 @@ fn hosts_are_entered_and_questions_answered_with_the_mouse_alone() {
 fn no_screen_breaks_on_the_base_host_or_in_a_tiny_window() {
     for (_, keys) in SCREENS {
         let mut app = in_exam(Language::TraditionalChinese);
-        frame(&mut app, &format!("H enter {keys}"), LARGE);
+        frame(&mut app, &format!("? H enter {keys}"), LARGE);
     }
 
     let mut app = in_exam(Language::TraditionalChinese);
-    for keys in ["", "right right", "H enter"] {
+    for keys in ["", "right right", "? H enter"] {
         for size in [(20, 8), (34, 9), (7, 2)] {
             frame(&mut app, keys, size);
         }
@@ -64,7 +64,7 @@ fn the_clock_starts_only_when_the_start_screen_is_accepted() {
     let mut learner = Learner::with(app(Language::English, plain()), SMALL);
 
     for (key, starts) in [("esc", false), ("enter", true)] {
-        learner.app.ui.execute(UiCommand::Play(Arc::clone(&exam)));
+        learner.app.update(Command::play(Arc::clone(&exam)));
         let screen = learner.screen();
         assert!(screen.contains("Start the clock") && learner.app.session().is_none(), "{screen}");
 
@@ -77,7 +77,7 @@ fn the_clock_starts_only_when_the_start_screen_is_accepted() {
 fn the_reference_is_searched_beside_the_task_and_above_a_tall_shell() {
     for size in [SMALL, LARGE] {
         let mut learner = Learner::with(in_exam(Language::English), size);
-        learner.press("enter wait:1s ? /");
+        learner.press("enter wait:1s 'docs' enter");
         let found = learner.press("'configma'");
         assert!(found.contains("Press enter to open configmap"), "{found}");
 
@@ -85,6 +85,6 @@ fn the_reference_is_searched_beside_the_task_and_above_a_tall_shell() {
         let panes = learner.panes();
         assert!(panes.story.contains("Create the ConfigMap"), "{}", panes.screen);
         assert!(panes.side.contains("DOCS ConfigMap"), "{}", panes.screen);
-        assert!(learner.app.ui.layout().shell.height >= size.1 * 2 / 5);
+        assert!(learner.app.ui().layout().shell.height >= size.1 * 2 / 5);
     }
 }

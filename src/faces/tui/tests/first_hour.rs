@@ -2,20 +2,20 @@
 //! output.
 
 use podlab_app::plain::block::Block;
+use podlab_plain::PlainMode;
 use podlab_scenario::{Language, LessonAction};
 use podlab_session::attempt::Attempt;
 use podlab_test_macros::slow;
 
 use super::newcomer::{hello, seen};
 use super::{LARGE, SMALL, app, plain, pressed, sandbox, showing};
-use crate::app::App;
-use crate::plain::PlainMode;
+use crate::TerminalApp;
 
 const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter";
 
 /// Presses a learner's keys on a small screen, which then has to show all of `expected`.
 #[track_caller]
-fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+fn expect(app: &mut TerminalApp, keys: &str, expected: &[&str]) -> String {
     showing(pressed(app, keys, SMALL), keys, expected)
 }
 
@@ -76,7 +76,7 @@ fn a_question_waits_in_the_plain_mode_too() {
 #[test]
 fn the_first_lesson_offers_one_view_and_esc_returns_from_all() {
     expect(&mut hello(), "", &["3/5 [Cluster] ‖ paused"]);
-    expect(&mut hello(), "? 4", &["3/5  Cluster [Events]"]);
+    expect(&mut hello(), "? ':timeline' enter", &["3/5  Cluster [Events]"]);
     for key in "2 3 4 5 6 7 8 9 t v N T tab".split(' ') {
         expect(&mut hello(), &format!("? {key} esc"), &[" 3/5 ", "[Cluster]"]);
     }
@@ -118,10 +118,13 @@ fn a_started_controller_manager_counts_down_the_old_lease() {
     let mut app = hello();
     expect(
         &mut app,
-        "? x 'stop manager' enter ? > x enter ? > > > > > esc",
+        "? x 'stop manager' enter ? , x enter ? , , , , , esc",
         &["none is active", " 9s "],
     );
-    assert!(!expect(&mut app, "space wait:15s ? 2", &["● master-1"]).contains("none is active"));
+    assert!(
+        !expect(&mut app, "space wait:15s ? ':topology' enter", &["● master-1"])
+            .contains("none is active")
+    );
 }
 
 #[slow]
@@ -157,7 +160,7 @@ fn languages_are_chosen_by_their_own_names() {
 #[test]
 fn the_sandbox_is_never_solved_and_asks_before_a_fork_is_lost() {
     let mut app = sandbox(plain(), Language::English);
-    let shown = expect(&mut app, "enter enter enter esc tab tab tab tab", &["nothing to"]);
+    let shown = expect(&mut app, "enter enter enter esc ':about' enter", &["nothing to"]);
     assert!(!shown.contains("Goal") && !app.session().unwrap().lesson().is_solved(), "{shown}");
     expect(&mut app, "esc ? f esc q down enter", &["the other branch"]);
 }

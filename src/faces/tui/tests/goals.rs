@@ -3,6 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use podlab_app::plain::block::Block;
+use podlab_plain::PlainMode;
 use podlab_scenario::{Language, load};
 use podlab_session::Session;
 use podlab_session::attempt::Attempt;
@@ -10,10 +11,9 @@ use podlab_session::grade::Grade;
 use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, expect, frame, plain};
-use crate::app::App;
+use crate::TerminalApp;
 use crate::capture::picture;
 use crate::event::Event;
-use crate::plain::PlainMode;
 use crate::typeset::markdown;
 
 const LESSON: &str = r#"
@@ -68,10 +68,10 @@ spec:
 
 const GREEN: &str = "'create configmap cup --from-literal=tea=green' enter wait:1s";
 
-fn opened(session: Session) -> App {
+fn opened(session: Session) -> TerminalApp {
     let mut app = app(Language::English, plain());
     app.attach(session);
-    app.settle();
+    app.follow_session();
     app
 }
 
@@ -79,25 +79,25 @@ fn session(text: &str) -> Session {
     Session::open(Arc::new(load("tea.yaml", text).unwrap()), 1).unwrap()
 }
 
-fn tea() -> App {
+fn tea() -> TerminalApp {
     static START: LazyLock<Session> = LazyLock::new(|| session(LESSON));
     opened(START.clone())
 }
 
 /// In a puzzle, the task says what is missing only after a try.
-fn puzzle() -> App {
+fn puzzle() -> TerminalApp {
     static START: LazyLock<Session> =
         LazyLock::new(|| session(&format!("{LESSON}  picture: {{puzzle: true}}\n")));
     opened(START.clone())
 }
 
 #[track_caller]
-fn expect_no(app: &mut App, keys: &str, unwanted: &str) {
+fn expect_no(app: &mut TerminalApp, keys: &str, unwanted: &str) {
     let shown = expect(app, keys, &[]);
     assert!(!shown.contains(unwanted), "after {keys}: {unwanted}\n{shown}");
 }
 
-fn transcript(app: &mut App, lines: &[&str]) -> String {
+fn transcript(app: &mut TerminalApp, lines: &[&str]) -> String {
     let mut mode = PlainMode::default();
     mode.poll(app);
 
@@ -112,14 +112,13 @@ fn transcript(app: &mut App, lines: &[&str]) -> String {
 
 #[test]
 fn looking_around_is_no_try_and_neither_is_what_the_scenario_does() {
-    expect_no(&mut puzzle(), "wait:2s ; 'get pods | grep a' enter 'ls' enter wait:1s", "Not yet");
+    expect_no(&mut puzzle(), "wait:2s 'get pods | grep a' enter 'ls' enter wait:1s", "Not yet");
 }
 
 #[slow]
 #[test]
 fn a_command_a_file_and_a_fault_are_tries() {
-    for keys in
-        ["; 'create configmap mug' enter", "; 'echo a > b' enter", "x 'cordon node-1' enter"]
+    for keys in ["'create configmap mug' enter", "'echo a > b' enter", "? x 'cordon node-1' enter"]
     {
         expect(&mut puzzle(), &format!("{keys} wait:1s"), &["Not yet: There is no cup."]);
     }
@@ -129,13 +128,13 @@ fn a_command_a_file_and_a_fault_are_tries() {
 fn the_first_part_that_fails_stays_in_sight() {
     let mut app = tea();
     // The field that the second part reads does not exist.
-    let shown = expect(&mut app, "; 'create configmap cup' enter wait:1s esc", &[]);
+    let shown = expect(&mut app, "'create configmap cup' enter wait:1s esc", &[]);
     assert!(
         shown.lines().skip_while(|row| !row.contains("TASK")).nth(1).unwrap().contains("not green"),
         "{shown}"
     );
 
-    expect(&mut app, "h ;", &["One.", "Not yet: The tea is not green."]);
+    expect(&mut app, "? h ? ;", &["One.", "Not yet: The tea is not green."]);
 }
 
 #[slow]
@@ -143,7 +142,7 @@ fn the_first_part_that_fails_stays_in_sight() {
 fn a_step_waits_for_enter_while_its_commands_are_tried() {
     let mut app = tea();
     let waits = [" 1/2 ", "DONE  There is green tea", "Press enter to continue"];
-    expect(&mut app, &format!("; {GREEN}"), &waits);
+    expect(&mut app, &format!("? ; {GREEN}"), &waits);
     expect(&mut app, "right enter wait:1s", &[" 1/2 ", "Events:"]);
 
     // The attempt, and a look at the past, show the same step.
@@ -151,10 +150,10 @@ fn a_step_waits_for_enter_while_its_commands_are_tried() {
     let mut replay = Attempt::parse("attempt", &text).unwrap().replay().unwrap();
     while replay.advance() {}
     assert_eq!((replay.session().lesson().shown(), replay.diverged_after()), (0, None));
-    expect(&mut app, "esc [", &[" 1/2 ", "DONE"]);
+    expect(&mut app, "esc ? [ esc", &[" 1/2 ", "DONE"]);
 
     // The time limit of the next goal counts from when it is shown.
-    expect(&mut app, "space wait:35s ; enter wait:1s", &[" 2/2 ", "TASK  The table is laid"]);
+    expect(&mut app, "space wait:35s ? ; enter wait:1s", &[" 2/2 ", "TASK  The table is laid"]);
     expect_no(&mut app, "", "time limit");
 }
 
@@ -162,7 +161,7 @@ fn a_step_waits_for_enter_while_its_commands_are_tried() {
 #[test]
 fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
     let mut app = tea();
-    let plate = format!("; {GREEN} enter 'create configmap plate' enter wait:1s");
+    let plate = format!("? ; {GREEN} enter 'create configmap plate' enter wait:1s");
     expect(&mut app, &plate, &["Not yet: The goal has 2 conditions, and 1 is met."]);
     expect(&mut app, "'create configmap fork' enter wait:5s", &["it lasts: 4s of 20s"]);
 }
@@ -170,7 +169,7 @@ fn a_goal_without_parts_counts_its_conditions_and_then_its_hold() {
 #[slow]
 #[test]
 fn a_goal_that_is_lost_says_how_and_the_way_back() {
-    let late = format!("; {GREEN} enter 'create configmap plate' enter wait:31s esc");
+    let late = format!("? ; {GREEN} enter 'create configmap plate' enter wait:31s esc");
     expect(
         &mut tea(),
         &late,
@@ -184,7 +183,7 @@ fn a_goal_that_is_lost_says_how_and_the_way_back() {
     );
 
     // Its step is not shown yet.
-    let broken = "; 'delete configmap pot' enter wait:1s esc";
+    let broken = "'delete configmap pot' enter wait:1s esc";
     expect(&mut tea(), broken, &[" 1/2 ", "Failed at 0:00: The pot", "Type undo to"]);
 }
 
@@ -248,7 +247,7 @@ fn an_exam_says_what_was_missing_only_in_its_report() {
     let during = transcript(&mut app, &["create configmap cup", "wait 5s", "story"]);
     assert!(!during.contains("green"), "{during}");
     expect_no(&mut app, "", "green");
-    expect(&mut app, "H enter", &["When it ended: The tea is not green."]);
+    expect(&mut app, "? H enter", &["When it ended: The tea is not green."]);
 
     let attempt = Attempt::parse("attempt", &app.session().unwrap().attempt_text()).unwrap();
     let grade = Grade::of(attempt, Language::English).unwrap();
@@ -267,7 +266,7 @@ echo '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' "a \"b\" 節點 c d e
         assert!(rows.iter().all(|row| row.width() <= columns), "{rows:?}");
 
         let mut app = tea();
-        frame(&mut app, ";", LARGE);
+        frame(&mut app, "? ;", LARGE);
         app.on(Event::Paste(rows.iter().map(|row| format!("│ {row}   │\n")).collect()));
         frame(&mut app, "enter wait:1s", LARGE);
 
@@ -282,39 +281,40 @@ echo '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}' "a \"b\" 節點 c d e
 #[test]
 fn the_palette_acts_only_on_a_target_that_was_chosen() {
     let mut app = tea();
-    expect(&mut app, "x 'power off' enter enter", &["power off: which one?", "▶ ✂ power off"]);
+    expect(&mut app, "? x 'power off' enter enter", &["power off: which one?", "▶ ✂ power off"]);
     expect(&mut app, "esc", &["pick a target"]);
     assert_eq!(app.session().unwrap().learner_actions().count(), 0);
 
     expect(&mut app, "enter down down enter wait:1s", &["Done: power off node-2"]);
-    expect(&mut app, "x 'power off' enter 'node' enter", &["Done: power off node-1"]);
-    expect(&mut app, "wait:1s x 'power on' enter enter", &["Done: power on node-"]);
+    expect(&mut app, "? x 'power off' enter 'node' enter", &["Done: power off node-1"]);
+    expect(&mut app, "wait:1s ? x 'power on' enter enter", &["Done: power on node-"]);
 }
 
 #[slow]
 #[test]
 fn the_old_lease_is_a_wait_only_for_whoever_has_started_its_next_holder() {
-    let restart = "x 'stop manager' enter wait:1s x 'start manager' enter wait:2s";
+    let restart = "? x 'stop manager' enter wait:1s ? x 'start manager' enter wait:2s";
     // The story has a command left.
     expect_no(&mut tea(), restart, "Waiting for the old leader's lease");
     expect(
         &mut tea(),
-        &format!("; {GREEN} enter {restart}"),
+        &format!("? ; {GREEN} enter {restart}"),
         &["Waiting for the old leader's lease"],
     );
 }
 
 #[test]
 fn an_idle_pod_has_no_full_bars() {
-    let shown = picture::text(&frame(&mut tea(), "wait:15s : 'usage' enter", SMALL));
+    let shown = picture::text(&frame(&mut tea(), "wait:15s ? ':usage' enter", SMALL));
     assert!(shown.contains("etcd-master-1") && !shown.contains('█'), "{shown}");
 }
 
 #[test]
 fn chinese_behind_the_palette_does_not_cover_its_edge() {
-    let mut app = super::sandbox(plain(), Language::TraditionalChinese);
-    let shown = picture::text(&frame(&mut app, "x 'master' down enter", SMALL));
+    let mut app = super::lesson_in(plain(), Language::TraditionalChinese);
+    let shown = picture::text(&frame(&mut app, "? x 'master'", SMALL));
     let left_edge = |row: &str| row.find('│').map(|at| podlab_app::text::width(&row[..at]));
-    let mut rows = shown.lines().skip(4).take(16).filter(|row| !row.contains('╰'));
-    assert!(rows.all(|row| left_edge(row) == Some(5) && row.matches('│').count() >= 2), "{shown}");
+    let mut rows = shown.lines().skip(2).take_while(|row| !row.contains('╰'));
+    assert!(rows.clone().count() > 5, "{shown}");
+    assert!(rows.all(|row| left_edge(row) == Some(0) && row.matches('│').count() >= 2), "{shown}");
 }

@@ -46,7 +46,7 @@ fn sees(learner: &mut Learner, keys: &str, text: &str) {
 }
 
 fn forward_state(learner: &Learner) -> (bool, Option<String>) {
-    let context = learner.app.ui.context(ScreenName::Prompt);
+    let context = learner.app.ui().context(ScreenName::Prompt);
     (story_commands::has_run(&context, FORWARD), story_commands::suggested(&context))
 }
 
@@ -108,7 +108,7 @@ fn a_step_without_suggestions_says_so() {
     // The commands that the step prints are typed on request.
     sees(&mut learner, "right enter", "FailedScheduling");
     sees(&mut learner, "esc right enter", "Allocated resources");
-    sees(&mut learner, "esc right enter", "This step suggests no commands");
+    sees(&mut learner, "right enter", "This step suggests no commands");
 }
 
 #[slow]
@@ -162,7 +162,7 @@ fn a_deletion_whose_wait_was_interrupted_is_not_suggested_again() {
     let mut learner = Learner::at("sigterm", LARGE);
     learner.press("'1' enter right enter wait:1s right enter wait:2s ctrl-c wait:1s");
     assert!(learner.screen().contains("deleted"));
-    assert_eq!(story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt)), None);
+    assert_eq!(story_commands::suggested(&learner.app.ui().context(ScreenName::Prompt)), None);
 }
 
 #[slow]
@@ -184,6 +184,7 @@ fn a_mistake_of_an_earlier_step_is_not_told_again_in_the_next() {
 #[test]
 fn why_after_an_exec_into_a_pod_without_a_node_tells_what_the_pod_lacks() {
     let mut learner = Learner::at("pending-cpu", LARGE);
+    learner.press("1 enter");
     learner.run("kubectl exec $(kubectl get pods --field-selector status.phase=Pending -o name | head -1) -- true");
     let screen = learner.press("alt-w");
     assert!(
@@ -254,7 +255,7 @@ fn why_is_free_wherever_the_story_writes_it_as_code() {
 #[slow]
 #[test]
 fn a_command_that_is_typed_beside_a_view_reaches_the_shell() {
-    for view in ["? t", "? 7", "? 4", "? f"] {
+    for view in ["? t", "? ':etcd' enter", "? ':timeline' enter ;", "? f"] {
         let mut learner = Learner::in_lesson_like("sandbox", LARGE);
         learner.run("kubectl create namespace tea");
         learner.press(view);
@@ -277,7 +278,7 @@ fn the_countdown_of_a_lease_begins_when_etcd_has_its_majority_again() {
     }
 
     let states = learner.session().cluster().components();
-    let context = learner.app.ui.context(ScreenName::Prompt);
+    let context = learner.app.ui().context(ScreenName::Prompt);
     let (component, seconds) = podlab_app::guidance::waits::lease(&context, &states).unwrap();
 
     learner.wait(SimDuration::from_secs(seconds));

@@ -1,5 +1,6 @@
 //! Home: its running cluster, and the search.
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::preferences::Motion;
@@ -8,19 +9,19 @@ use podlab_test_macros::slow;
 
 use super::mouse::{assert_shows, click, place, screen, send};
 use super::{LARGE, frame, plain};
-use crate::app::{App, Start};
+use crate::app::TerminalApp;
 use crate::event::{Event, MouseAction};
 
-fn home() -> App {
+fn home() -> TerminalApp {
     let lessons = ["hello-pod", "rollout-undo", "pending-cpu", "quorum"];
     let lessons = lessons.map(|name| catalog::find(name).unwrap().unwrap());
     let list = LessonList::open(lessons.to_vec(), None).unwrap();
-    App::new(list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 })
+    TerminalApp::new(list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 })
 }
 
 /// Lets time pass until the text is there, for at most half a minute.
 #[track_caller]
-fn watch_for(app: &mut App, expected: &str) {
+fn watch_for(app: &mut TerminalApp, expected: &str) {
     for _ in 0..150 {
         if screen(app).contains(expected) {
             return;
@@ -61,6 +62,7 @@ fn a_node_fails_requests_are_lost_a_pod_moves_and_it_all_begins_again() {
 #[test]
 fn pointing_at_a_lesson_shows_its_cluster_and_a_click_opens_it() {
     let mut app = home();
+    frame(&mut app, "3", LARGE);
     let lesson = place(&mut app, "Rolling back a failed rollout");
     send(&mut app, MouseAction::Move, lesson);
     watch_for(&mut app, "initial cluster");
@@ -119,8 +121,13 @@ fn a_search_finds_lessons_by_their_words() {
 #[test]
 fn chapters_and_extras_unfold_and_nothing_is_locked() {
     let list = LessonList::built_in(None).unwrap();
-    let mut app =
-        App::new(list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 });
+    let mut app = TerminalApp::new(
+        list,
+        plain(),
+        Locale::new(Language::English),
+        Start { seed: 1, speed: 1_000 },
+    );
+    frame(&mut app, "3", LARGE);
     assert_shows(&mut app, "NEXT  Build a shop, lesson 1 of 8");
 
     frame(&mut app, "left down down enter", LARGE);
@@ -139,7 +146,7 @@ fn a_search_lists_the_lesson_that_teaches_a_word_first() {
         [("service", "first-service"), ("taint", "taints"), ("pvc", "first-volume")]
     {
         let list = LessonList::built_in(None).unwrap();
-        let mut app = App::new(
+        let mut app = TerminalApp::new(
             list,
             plain(),
             Locale::new(Language::English),
@@ -148,4 +155,15 @@ fn a_search_lists_the_lesson_that_teaches_a_word_first() {
         frame(&mut app, &format!("/ '{word}' enter enter"), LARGE);
         assert_eq!(app.session().unwrap().scenario().name(), lesson);
     }
+}
+
+#[slow]
+#[test]
+fn the_arrows_choose_a_result_while_the_search_is_typed() {
+    let opened = ["enter enter", "down enter"].map(|keys| {
+        let mut app = home();
+        frame(&mut app, &format!("/ 'pod' {keys}"), LARGE);
+        app.session().unwrap().scenario().name().to_owned()
+    });
+    assert_ne!(opened[0], opened[1]);
 }

@@ -4,18 +4,20 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::pane::home::scenarios::subject_heading;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::state::scenario_folder::{FolderListing, ScenarioFile, ScenarioFolder};
 use podlab_app::symbols::Glyphs;
+use podlab_app::update::course;
 use podlab_scenario::{Language, Scenario, Text, catalog};
 use podlab_session::Progress;
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
-use super::{LARGE, SMALL, frame, plain, showing};
-use crate::app::{App, Start, home};
+use super::{LARGE, SMALL, plain, showing};
+use crate::app::TerminalApp;
 use crate::theme::Theme;
 
 const TEA: &str = "\
@@ -53,9 +55,9 @@ impl ScenarioFolder for Folder {
     }
 }
 
-fn app_in(language: Language, theme: Theme) -> App {
+fn app_in(language: Language, theme: Theme) -> TerminalApp {
     let list = LessonList::built_in(None).unwrap();
-    App::new(list, theme, Locale::new(language), Start { seed: 1, speed: 1_000 })
+    TerminalApp::new(list, theme, Locale::new(language), Start { seed: 1, speed: 1_000 })
 }
 
 fn newcomer() -> Learner {
@@ -64,7 +66,7 @@ fn newcomer() -> Learner {
 
 fn newcomer_in(folder: &Rc<Folder>) -> Learner {
     let mut learner = newcomer();
-    home::list_scenarios_of(&mut learner.app, Rc::<Folder>::clone(folder));
+    course::list_scenarios_of(&mut learner.app, Rc::<Folder>::clone(folder));
     learner
 }
 
@@ -203,15 +205,6 @@ fn a_search_covers_all_choices_and_esc_returns_to_them() {
     shows(&mut learner, "esc", &["1 [Lab]"]);
     shows(&mut learner, "/ 'quorum' esc", &["1 [Lab]"]);
     assert_opens(&mut learner, "/ 'tea.yaml' enter enter", "tea");
-}
-
-#[test]
-fn a_script_keeps_the_single_list() {
-    for (keys, name) in [("1 2 3 enter", "first-pod"), ("end up enter down enter", "pending-pod")] {
-        let mut learner = newcomer();
-        frame(&mut learner.app, keys, SMALL);
-        assert_eq!(learner.session().scenario().name(), name);
-    }
 }
 
 #[test]

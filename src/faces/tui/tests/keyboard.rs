@@ -1,5 +1,7 @@
 //! The shell has the keyboard, `?` opens the key sheet, and no slip changes the cluster.
 
+use podlab_app::command::entries;
+use podlab_app::keys::offer::Key;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
 use podlab_model::{Kind, Meta};
@@ -9,7 +11,7 @@ use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, LESSON, SMALL, app, plain};
-use crate::app::App;
+use crate::TerminalApp;
 
 fn in_lesson(size: (u16, u16)) -> Learner {
     let mut learner = Learner::with(app_at(&LESSON), size);
@@ -17,14 +19,14 @@ fn in_lesson(size: (u16, u16)) -> Learner {
     learner
 }
 
-fn app_at(session: &Session) -> App {
+fn app_at(session: &Session) -> TerminalApp {
     let mut app = app(Language::English, plain());
     app.attach(session.clone());
     app
 }
 
 fn typed(learner: &Learner) -> String {
-    let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+    let terminal = learner.app.active.as_ref().unwrap().terminal().unwrap();
     terminal.typed().unwrap().text
 }
 
@@ -53,7 +55,7 @@ fn letters_are_text_with_or_without_a_stray_esc() {
             learner.press(&format!("{before} '{line}'"));
             assert_eq!(typed(&learner), line, "after {before:?}\n{}", learner.screen());
             assert_eq!(learner.session().lesson().hints_taken(), 0);
-            assert!(learner.app.ui.active.as_ref().unwrap().other.is_none());
+            assert!(learner.app.active.as_ref().unwrap().other.is_none());
         }
     }
 }
@@ -117,7 +119,7 @@ fn arrows_and_the_keys_of_time_keep_the_sheet_open() {
 fn only_what_was_chosen_can_be_deleted() {
     let mut learner = in_lesson(LARGE);
     assert!(learner.press("? ctrl-d").contains("Choose an object with the arrows first"));
-    assert!(learner.press("right ctrl-d").contains("Delete pod"));
+    assert!(learner.press("? right ctrl-d").contains("Delete pod"));
     assert!(learner.press("enter").contains("deleted"));
 }
 
@@ -235,24 +237,31 @@ fn a_lesson_that_is_only_read_has_an_empty_journal() {
     assert_eq!(learner.session().learner_inputs().count(), 0);
 }
 
+#[test]
+fn the_footer_of_the_shell_has_six_keys_at_most() {
+    let screen = Learner::at("service", (200, 50)).screen();
+    assert_eq!(screen.lines().last().unwrap().split("    ").count(), 6, "{screen}");
+}
+
 #[slow]
 #[test]
-fn the_footer_has_six_keys_at_most_and_the_help_fits_on_the_screen() {
-    let mut learner = Learner::at("service", (200, 50));
-    let screen = learner.screen();
-    assert_eq!(screen.lines().last().unwrap().split("    ").count(), 6, "{screen}");
+fn the_key_sheet_has_all_common_keys_in_a_small_terminal() {
+    for name in ["service", "lab", "pod-shutdown"] {
+        let mut learner = Learner::at(name, SMALL);
+        for language in Language::ALL {
+            learner.app.set_language(language);
+            let sheet = learner.press("?");
 
-    for language in Language::ALL {
-        learner.size = SMALL;
-        learner.app.set_language(language);
-        let help = learner.press("? ?");
-        let context = learner.app.ui.context(ScreenName::Help);
-        for group in podlab_app::guidance::keys::groups(&context, ScreenName::Lesson, None) {
-            for key in group.keys {
-                assert!(help.contains(&context.text(key.hint)), "{}\n{help}", key.hint);
+            let context = learner.app.context();
+            let keys =
+                podlab_app::keys::sheet::groups(&context).into_iter().flat_map(|group| group.keys);
+            let is_common =
+                |key: &Key| !entries::of(key.command.as_ref().unwrap()).unwrap().is_rare;
+            for key in keys.filter(is_common) {
+                assert!(sheet.contains(&context.text(key.hint)), "{}\n{sheet}", key.hint);
             }
+            learner.press("esc");
         }
-        learner.press("esc");
     }
 }
 
@@ -261,7 +270,7 @@ fn the_keys_in_the_footer_and_on_the_sheet_can_be_clicked() {
     let mut learner = in_lesson(LARGE);
     assert!(learner.click("? help").contains("PRESS A KEY"));
     assert!(learner.click("pause").contains("paused"));
-    assert!(!learner.click("back to the shell").contains("PRESS A KEY"));
+    assert!(!learner.click("esc close").contains("PRESS A KEY"));
     assert!(learner.click("Requests  Messages").contains("[Requests]"));
 }
 
@@ -314,7 +323,7 @@ fn a_question_mark_opens_the_sheet_wherever_it_cannot_be_text() {
 
 #[test]
 fn esc_and_a_letter_that_a_terminal_sends_together_are_two_keys() {
-    for before in ["", "? 3", "'docs pvc' enter"] {
+    for before in ["", "? ':pods' enter", "'docs pvc' enter"] {
         let mut learner = in_lesson(LARGE);
         learner.press(&format!("{before} alt-s 'sh node-1 hostname'"));
         assert_eq!(typed(&learner), "ssh node-1 hostname", "{before}");
@@ -322,10 +331,12 @@ fn esc_and_a_letter_that_a_terminal_sends_together_are_two_keys() {
 }
 
 #[test]
-fn esc_with_nothing_open_only_says_where_the_keys_are() {
-    let screen = in_lesson(SMALL).press("esc");
-    let footer = screen.lines().last().unwrap();
-    assert!(footer.contains("? for shortcuts") && footer.contains("ctrl-q quit"), "{screen}");
+fn esc_with_nothing_open_moves_the_focus_back_and_forth() {
+    let mut learner = in_lesson(SMALL);
+    assert!(learner.press("esc").lines().last().unwrap().contains("esc shell"));
+    assert_eq!(learner.app.workspace.front(), ScreenName::Lesson);
+    learner.press("esc");
+    assert_eq!(learner.app.workspace.front(), ScreenName::Prompt);
 }
 
 #[test]

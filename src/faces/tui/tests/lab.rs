@@ -1,6 +1,7 @@
 //! The failure list, the status and the history, as a learner uses them in a lesson.
 
-use podlab_app::lab::state::Shown;
+use podlab_app::command::Command;
+use podlab_app::tab::Tab;
 use podlab_engine::SimDuration;
 use podlab_test_macros::slow;
 
@@ -8,9 +9,18 @@ use super::learner::Learner;
 
 pub(super) const LARGE: (u16, u16) = (160, 60);
 
-/// The story's pane as one line, so that a sentence can be found however it is wrapped.
+/// The menu, or else the tabs that tell of a failure, as one line, so that a sentence can be found
+/// however it is wrapped. The last stays open.
 pub(super) fn pane(learner: &mut Learner) -> String {
-    Vec::from_iter(learner.panes().story.split_whitespace()).join(" ")
+    let mut text = learner.panes().screen;
+    if !learner.app.workspace.front().is_overlay() {
+        for tab in [Tab::Cluster, Tab::Timeline, Tab::Prevent] {
+            learner.app.update(Command::ShowTab(tab));
+            text += &learner.panes().side;
+            text += &learner.panes().status;
+        }
+    }
+    Vec::from_iter(text.replace(['│', '┃'], "").split_whitespace()).join(" ")
 }
 
 #[track_caller]
@@ -21,30 +31,23 @@ pub(super) fn assert_says(learner: &mut Learner, expected: &str) {
 /// Expects a text in the status below the lesson.
 #[track_caller]
 fn assert_status(learner: &mut Learner, expected: &str) {
-    let task = Vec::from_iter(learner.panes().task.split_whitespace()).join(" ");
-    assert!(task.contains(expected), "{expected}\n{}", learner.screen());
+    let status = Vec::from_iter(learner.panes().status.split_whitespace()).join(" ");
+    assert!(status.contains(expected), "{expected}\n{}", learner.screen());
 }
 
-/// It is the first row of the failure list.
-pub(super) fn open_history(learner: &mut Learner) {
-    finish_work(learner);
-    if learner.app.ui.active.as_ref().unwrap().view().lab.shown != Some(Shown::Account) {
-        learner.press("? x home enter");
-    }
-}
-
-/// Presses enter in the history until every action has its result, and the fixes are compared.
+/// Skips ahead until every action has its result, and the Fixes tab has compared the fixes.
 pub(super) fn skip_to_the_end(learner: &mut Learner) {
-    open_history(learner);
+    finish_work(learner);
+    learner.click("Fixes");
     for _ in 0..30 {
-        while crate::app::lab::has_work(&learner.app.ui) {
+        while learner.app.has_work_in_lab() {
             learner.app.tick(0);
         }
         learner.wait(SimDuration::from_secs(1));
-        if !learner.app.ui.active.as_ref().unwrap().view().lab.awaits_result() {
+        if !learner.app.active.as_ref().unwrap().view().lab.awaits_result() {
             return;
         }
-        learner.press("enter");
+        learner.app.update(Command::Lab(podlab_app::state::lab::LabCommand::Skip));
     }
     panic!("it does not end\n{}", learner.screen());
 }
@@ -96,10 +99,7 @@ fn a_fault_is_marked_among_the_requests_however_it_was_caused() {
         let mut learner = Learner::in_lesson_like("lab", LARGE);
         learner.press(&format!("wait:5s {keys} wait:5s"));
         learner.click("Requests");
-        // A named failure has its lanes above the chart of requests.
-        if keys.contains("break") {
-            learner.press("? down");
-        }
+
         assert!(learner.panes().side.contains("power off"), "{}", learner.screen());
     }
 }
@@ -126,7 +126,7 @@ fn a_cure_that_does_not_help_leaves_the_repair() {
     learner.press("2 enter");
     assert_says(&mut learner, "the next Pod from the same template");
     assert_says(&mut learner, "status.phase=Pending");
-    learner.press("enter");
+    learner.press("'fix' enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "is Pending");
     assert_says(&mut learner, "make Pending active");
@@ -147,11 +147,11 @@ fn a_protection_is_shown_and_applied_and_then_the_same_failure_costs_nothing() {
 
     learner.press("1 enter");
     assert_says(&mut learner, "+ lifecycle: + preStop:");
-    learner.press("enter");
+    learner.press("'fix' enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "requests succeeded.");
 
-    learner.press("? l");
+    learner.press("? O");
     assert_eq!(learner.session().scenario().name(), "zero-lost");
 }
 
@@ -185,6 +185,8 @@ fn a_failure_that_cannot_happen_here_says_what_it_needs_and_offers_the_lab() {
     learner.press("ctrl-u q u o t a");
     assert_says(&mut learner, "requires a ResourceQuota");
     learner.press("enter");
+    assert_ne!(learner.session().scenario().name(), "lab");
+    learner.press("y");
     assert_eq!(learner.session().scenario().name(), "lab");
 }
 
@@ -197,44 +199,45 @@ fn while_a_question_is_open_a_failure_gives_nothing_away() {
     learner.run("fault node-down");
     learner.wait(SimDuration::from_secs(2));
     assert_status(&mut learner, "is off");
-    let task = learner.panes().task;
-    assert!(!task.contains("NotReady") && !task.contains("Next"), "{task}");
-    assert!(!learner.press("? x").contains("History"), "{}", learner.screen());
+    let status = learner.panes().status;
+    assert!(!status.contains("NotReady") && !status.contains("Next"), "{status}");
+    let told = pane(&mut learner);
+    assert!(
+        told.matches("would reveal the answer").count() == 2 && !told.contains("power off"),
+        "{told}"
+    );
 
-    crate::app::keyboard::give_to_script(&mut learner.app.ui);
-    learner.press("'sigterm' enter");
-    assert_says(&mut learner, "would reveal the answer");
+    assert!(learner.press("? a").contains("would reveal the answer"), "{}", learner.screen());
 }
 
 #[slow]
 #[test]
-fn scripted_keys_in_the_history_keep_their_effect() {
-    let mut learner = Learner::at("lab", LARGE);
-    crate::app::keyboard::give_to_script(&mut learner.app.ui);
+fn in_a_lesson_a_failure_is_repaired_repeated_undone_and_saved_with_the_keys_of_the_sheet() {
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
     let is_broken = |learner: &mut Learner, keys: &str| {
         learner.press(keys);
         skip_to_the_end(learner);
-        learner.app.ui.active.as_ref().unwrap().view().lab.undoable().is_some()
+        learner.app.active.as_ref().unwrap().view().lab.undoable().is_some()
     };
-    assert!(is_broken(&mut learner, "x 'wrong-port' enter"));
+    assert!(is_broken(&mut learner, "? x 'wrong-port' enter"));
 
-    learner.press("left");
+    learner.press("? < esc");
     assert!(learner.session().is_in_the_past(), "{}", learner.screen());
     learner.press("enter");
     assert!(!learner.session().is_in_the_past());
 
-    for (key, expected) in [("p", false), ("a", true), ("u", false)] {
+    for (key, expected) in [("? p", false), ("? a", true), ("? u", false)] {
         assert_eq!(is_broken(&mut learner, key), expected, "{key}\n{}", learner.screen());
     }
-    assert!(learner.press("s").contains("wrong-port-1.yaml"), "{}", learner.screen());
-    assert!(learner.press("o").contains(".html"), "{}", learner.screen());
-    learner.press("l");
+    assert!(learner.press("? W").contains("wrong-port-1.yaml"), "{}", learner.screen());
+    assert!(learner.press("? R").contains(".html"), "{}", learner.screen());
+    learner.press("? O");
     assert_ne!(learner.session().scenario().name(), "lab");
 }
 
 /// Lets a skip or a repair run to its end.
 pub(super) fn finish_work(learner: &mut Learner) {
-    while crate::app::lab::has_work(&learner.app.ui) {
+    while learner.app.has_work_in_lab() {
         learner.app.tick(0);
     }
     learner.wait(SimDuration::from_secs(1));
@@ -242,23 +245,54 @@ pub(super) fn finish_work(learner: &mut Learner) {
 
 #[slow]
 #[test]
-fn a_second_failure_repairs_the_first_unless_tab_combines_them() {
-    for (key, remark, is_still_pending) in
-        [("enter", "make Pending repaired", false), ("tab", "make Pending active", true)]
-    {
-        // Only a sandbox repairs first, and there the list belongs to scripts and to the web app.
-        let mut learner = Learner::at("lab", LARGE);
-        crate::app::keyboard::give_to_script(&mut learner.app.ui);
-        learner.press("x enter wait:3s x 'sigterm'");
-        assert_says(&mut learner, "This is repaired first: A Pod stays Pending.");
+fn a_second_failure_adds_to_the_first() {
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
+    learner.press("? x enter wait:3s ? x 'sigterm' enter");
+    skip_to_the_end(&mut learner);
+    assert_says(&mut learner, "make Pending active");
+    assert_says(&mut learner, "Its replacement was");
 
-        learner.press(key);
-        skip_to_the_end(&mut learner);
-        assert_says(&mut learner, remark);
-        assert_says(&mut learner, "Its replacement was");
-        // Requests to the deleted Pod time out, but no command may.
-        let told = pane(&mut learner).replace("the earlier ones has timed out", "");
-        assert!(!told.contains("timed out"), "{}", learner.screen());
-        assert_eq!(learner.panes().side.contains("no room"), is_still_pending);
+    // Requests to the deleted Pod time out, but no command may.
+    let told = pane(&mut learner).replace("the earlier ones has timed out", "");
+    assert!(!told.contains("timed out"), "{}", learner.screen());
+    assert!(told.contains("no room"), "{told}");
+}
+
+#[slow]
+#[test]
+fn in_a_lesson_a_pointer_means_that_the_numbers_act() {
+    let mut learner = Learner::at("volume", (100, 30));
+    let has_pointer = |learner: &mut Learner| learner.panes().side.contains('▶');
+    learner.press("esc");
+    assert!(!has_pointer(&mut learner), "{}", learner.screen());
+
+    // The only Pod is in the last lane.
+    learner.press("right");
+    assert!(has_pointer(&mut learner), "{}", learner.screen());
+    learner.press("2");
+    assert!(learner.app.active.as_ref().unwrap().view().lab.plan().is_some());
+}
+
+#[slow]
+#[test]
+fn a_command_that_is_typed_long_after_a_failure_does_not_bring_the_chart_back() {
+    let mut learner = Learner::in_lesson_like("lab", LARGE);
+    learner.press("'break sigterm' enter enter");
+    learner.pass(120);
+    assert!(!learner.screen().contains("─ Now"), "{}", learner.screen());
+
+    learner.run("kubectl delete pod -l app=web --wait=false");
+    learner.wait(SimDuration::from_secs(3));
+    assert!(!learner.screen().contains("─ Now"), "{}", learner.screen());
+}
+
+#[slow]
+#[test]
+fn a_pod_that_is_only_starting_raises_no_alarm_in_a_lesson() {
+    let mut learner = Learner::in_lesson_like("empty-sandbox", LARGE);
+    learner.run("kubectl create deployment web --image=nginx");
+    for _ in 0..10 {
+        learner.wait(SimDuration::from_millis(300));
+        assert!(!learner.panes().side.contains('✘'), "{}", learner.screen());
     }
 }

@@ -5,7 +5,7 @@ use podlab_lab::{Programme, RunRow};
 use podlab_scenario::Run;
 use podlab_test_macros::slow;
 
-use super::lab::{LARGE, assert_says, pane, skip_to_the_end};
+use super::lab::{LARGE, assert_says, skip_to_the_end};
 use super::learner::Learner;
 
 /// A learner who has caused a failure, and read its account to the end.
@@ -27,7 +27,7 @@ fn without_probe() -> std::sync::Arc<podlab_scenario::Scenario> {
 }
 
 fn runs(learner: &Learner, failure: &str) -> Vec<RunRow> {
-    let lab = &learner.app.ui.active.as_ref().unwrap().view().lab;
+    let lab = &learner.app.active.as_ref().unwrap().view().lab;
     lab.live.runs().table(failure).unwrap().rows
 }
 
@@ -35,7 +35,7 @@ fn runs(learner: &Learner, failure: &str) -> Vec<RunRow> {
 #[track_caller]
 fn protect(failure: &str, number: usize, change: &str) -> Learner {
     let mut learner = after(failure);
-    learner.press(&format!("{number} enter enter"));
+    learner.press(&format!("{number} enter 'fix' enter"));
     skip_to_the_end(&mut learner);
 
     assert_says(&mut learner, "Run 1: baseline");
@@ -49,7 +49,7 @@ fn protect(failure: &str, number: usize, change: &str) -> Learner {
 #[test]
 fn a_toleration_ends_the_wait_of_a_pending_pod() {
     let mut learner = after("pending-taint");
-    learner.press("1 enter enter");
+    learner.press("1 enter 'fix' enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "needed a repair Run 2: tolerations");
     assert_says(&mut learner, "No Pod stayed Pending");
@@ -60,7 +60,7 @@ fn a_toleration_ends_the_wait_of_a_pending_pod() {
 fn a_hook_makes_sigterm_harmless_and_the_list_remembers_that() {
     let mut learner = protect("sigterm", 1, "Run 2: preStop.sleep.seconds: 10");
     assert_says(&mut learner, "No impact was measured.");
-    assert!(!pane(&mut learner).contains("kubectl patch"), "{}", learner.screen());
+    assert!(!learner.screen().contains("kubectl patch"), "{}", learner.screen());
 
     learner.press("? x");
     assert_says(&mut learner, "A Pod gets SIGTERM no impact");
@@ -98,10 +98,10 @@ fn a_protection_follows_the_preparation_that_would_overwrite_it() {
 #[test]
 fn the_arrows_change_the_value_of_a_protection() {
     let mut learner = after("sigterm");
-    learner.press("1 enter ? left left");
+    learner.press("1 enter ? left left esc");
     assert_says(&mut learner, "+ seconds: 6");
 
-    learner.press("enter");
+    learner.press("'fix' enter");
     skip_to_the_end(&mut learner);
     assert_says(&mut learner, "Run 2: preStop.sleep.seconds: 6");
 }
@@ -137,9 +137,9 @@ fn a_repair_keeps_what_was_edited_while_the_failure_lasted() {
 #[test]
 fn the_last_run_is_saved_as_an_experiment_that_gives_the_same_result() {
     let mut learner = protect("sigterm", 1, "preStop");
-    assert!(learner.press("? s").contains("sigterm-1.yaml"));
+    assert!(learner.press("? W").contains("sigterm-1.yaml"));
     learner.wait(SimDuration::from_secs(1));
-    assert!(learner.press("? s").contains("sigterm-2.yaml"));
+    assert!(learner.press("? W").contains("sigterm-2.yaml"));
 
     let path = ["/root/sigterm-1.yaml".to_owned()];
     let files = podlab_scenario::own_files::to_save(learner.session().cluster(), &path).unwrap();
@@ -179,7 +179,7 @@ fn after_a_value_that_is_refused_another_protection_can_be_chosen() {
 #[slow]
 #[test]
 fn the_teachers_repair_reaches_a_seat_that_has_reloaded_since_its_failure() {
-    use podlab_app::lab::state::Lab;
+    use podlab_app::state::lab::Lab;
     use podlab_classroom::failures::Deed;
 
     let mut learner = Learner::at("sandbox", super::LARGE);

@@ -1,22 +1,21 @@
-//! Somebody at a terminal, for whom the shell has the keyboard. `frame` and `seen` press keys as a
-//! script does.
+//! Somebody at a terminal, for whom a moment passes after each list of keys.
 
 use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::guidance::shortcut;
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::terminals::Terminals;
 use podlab_engine::SimDuration;
-use podlab_scenario::{Command, Language, Scenario, catalog};
+use podlab_scenario::{Command as Line, Language, Scenario, catalog};
 use podlab_session::Session;
 
 use super::{app, plain};
-use crate::app::{App, keyboard};
+use crate::app::TerminalApp;
 use crate::capture::picture;
 use crate::capture::screenshot::{self, KeyStep, Keys};
 use crate::event::Event;
@@ -26,7 +25,7 @@ use crate::screen::panes;
 const PAUSE: SimDuration = SimDuration::from_millis(400);
 
 pub(super) struct Learner {
-    pub(super) app: App,
+    pub(super) app: TerminalApp,
     pub(super) size: (u16, u16),
 }
 
@@ -39,6 +38,8 @@ pub(super) struct Panes {
     /// The last column of the story's pane.
     pub(super) edge: String,
     pub(super) side: String,
+    /// The lower part of `side`.
+    pub(super) status: String,
     pub(super) task: String,
     pub(super) shell: String,
 }
@@ -65,9 +66,8 @@ impl Learner {
         Self::with(app, size)
     }
 
-    pub(super) fn with(mut app: App, size: (u16, u16)) -> Self {
+    pub(super) fn with(mut app: TerminalApp, size: (u16, u16)) -> Self {
         app.on(Event::Resize(size.0, size.1));
-        keyboard::give_to_shell(&mut app);
         Self { app, size }
     }
 
@@ -100,15 +100,15 @@ impl Learner {
     /// Enters a command, and waits until it has ended.
     pub(super) fn run(&mut self, line: &str) {
         // A solution's `write` reads the lines after it, which a terminal would end with ctrl-d.
-        let line = match Command::parse(line) {
-            Ok(Command::Write { name, text }) => format!("cat > {name} <<'END'\n{text}END"),
+        let line = match Line::parse(line) {
+            Ok(Line::Write { name, text }) => format!("cat > {name} <<'END'\n{text}END"),
             _ => line.to_owned(),
         };
         self.app.on(Event::Paste(line.clone()));
         self.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
         for round in 1..300 {
             self.wait(SimDuration::from_millis(100 * (1 + round * round / 100).min(100)));
-            let terminal = self.app.ui.active.as_ref().unwrap().terminal();
+            let terminal = self.app.active.as_ref().unwrap().terminal();
             if terminal.is_none_or(|it| it.is_at_prompt() || it.is_at_prompt_of_program()) {
                 return;
             }
@@ -155,13 +155,13 @@ impl Learner {
 
     pub(super) fn wait(&mut self, span: SimDuration) {
         self.session_mut().run_for(span);
-        self.app.settle();
+        self.app.follow_session();
     }
 
     /// Presses enter once the app knows for how long there is nothing to do but wait.
     pub(super) fn skip_ahead(&mut self) {
         for _ in 0..1_000 {
-            if shortcut::wait(&self.app.ui.context(ScreenName::Lesson)).is_some() {
+            if shortcut::wait(&self.app.ui().context(ScreenName::Lesson)).is_some() {
                 // The story is read first.
                 while self.press("").contains("enter shows more") {
                     self.press("enter");
@@ -169,7 +169,7 @@ impl Learner {
                 self.press("enter");
                 return;
             }
-            shortcut::look_ahead(self.app.ui.active.as_mut().unwrap());
+            shortcut::look_ahead(self.app.active.as_mut().unwrap());
         }
         panic!("there is no wait to skip\n{}", self.screen());
     }
@@ -182,8 +182,12 @@ impl Learner {
         self.screen()
     }
 
-    pub(super) fn tell_story(&mut self, action: &Action) {
-        self.app.ui.offer_at(1, action);
+    /// Pages through the story as enter does, until its question is in view.
+    pub(super) fn read_to_question(&mut self) {
+        let context = self.app.ui().context_at(1);
+        while crate::screen::workspace::for_guide(&Command::Continue, &context)
+            .is_some_and(|rest| rest.is_empty())
+        {}
     }
 
     pub(super) fn frame(&mut self) -> Buffer {
@@ -207,14 +211,17 @@ impl Learner {
             if area.is_empty() { String::new() } else { picture::text(&part) }
         };
 
-        let layout = self.app.ui.layout();
-        let halves = panes::halves(&self.app.ui.context(ScreenName::Prompt), layout.body);
-        let story = Rect { width: halves.story.width - 1, ..halves.story };
+        let layout = self.app.ui().layout();
+        let halves = panes::halves(&self.app.ui().context(ScreenName::Prompt), layout.body);
+        let story = Rect { width: halves.story.width.saturating_sub(1), ..halves.story };
         Panes {
             screen: picture::text(&frame),
             story: text(story),
             edge: text(Rect { x: story.right(), width: 1, ..story }),
             side: text(halves.side.unwrap_or_default()),
+            status: text(
+                panes::Panes::of(&self.app.ui().context(ScreenName::Prompt), layout.body).status,
+            ),
             task: text(layout.task),
             shell: text(layout.shell),
         }

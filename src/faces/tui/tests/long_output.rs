@@ -7,12 +7,12 @@ use super::learner::Learner;
 use super::{LARGE, SMALL};
 
 fn shell_rows(learner: &Learner) -> u16 {
-    learner.app.ui.layout().shell.height
+    learner.app.ui().layout().shell.height
 }
 
 /// Whether the output from this line on is whole, or the shell has two thirds of the height.
 pub(super) fn can_be_read(learner: &mut Learner, first_line: u64) -> bool {
-    let Some(terminal) = learner.app.ui.active.as_ref().unwrap().terminal() else { return true };
+    let Some(terminal) = learner.app.active.as_ref().unwrap().terminal() else { return true };
     let output = terminal.text(first_line..terminal.cursor().line.max(first_line));
     let beginning = output.split_whitespace().next().unwrap_or_default();
     let beginning = String::from_iter(beginning.chars().take(20));
@@ -132,7 +132,7 @@ fn a_command_that_fills_its_row_stays_apart_from_its_output() {
     let filling = 78 - "root@node-1:~# echo tea #".len();
     learner.run(&format!("echo tea #{}", "a".repeat(filling)));
 
-    let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+    let terminal = learner.app.active.as_ref().unwrap().terminal().unwrap();
     let text = terminal.text(terminal.line_numbers());
     assert!(text.contains(&format!("#{}\ntea\n", "a".repeat(filling))), "{text}");
 }

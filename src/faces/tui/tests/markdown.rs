@@ -2,9 +2,9 @@
 
 use ratatui::text::Line;
 
+use podlab_app::markup::run::Run;
 use podlab_app::symbols::Glyphs;
 use podlab_app::text::yaml_lines;
-use podlab_app::web::run::Run;
 
 use crate::cells;
 use crate::theme::{Colours, Theme};

@@ -4,22 +4,22 @@ use podlab_app::symbols::Meaning;
 use podlab_scenario::Language;
 use podlab_test_macros::slow;
 
-use super::{LARGE, SMALL, frame, plain, sandbox};
-use crate::app::App;
+use super::{LARGE, SMALL, frame, plain};
+use crate::TerminalApp;
 use crate::capture::picture;
 use crate::event::Event;
 use crate::theme::{Colours, Theme};
 
 /// The sandbox with its prompt open, and the message that 10,000 Pods would bring.
-fn at_the_limit(theme: Theme, language: Language) -> App {
-    let mut app = sandbox(theme, language);
-    frame(&mut app, ";", SMALL);
+fn at_the_limit(theme: Theme, language: Language) -> TerminalApp {
+    let mut app = super::lesson_in(theme, language);
+    frame(&mut app, "? ;", SMALL);
 
-    let locale = &app.ui.locale;
+    let locale = &app.locale;
     let what = locale.with("limit-pods", &[("max", "10330".into())]);
     let reached = locale.with("limit-reached", &[("what", what.into())]);
     let text = format!("{reached} {}", locale.text("limit-paused"));
-    app.ui.notifier.show_persistent(text, Meaning::Bad);
+    app.notifier.show_persistent(text, Meaning::Bad);
     app
 }
 
@@ -35,14 +35,14 @@ fn the_message_of_a_limit_leaves_prompt_clock_and_keys_in_view() {
 #[slow]
 #[test]
 fn the_bars_below_a_long_message_are_as_without_it() {
-    let bars = |app: &mut App| -> Vec<String> {
+    let bars = |app: &mut TerminalApp| -> Vec<String> {
         picture::text(&frame(app, "", SMALL)).lines().skip(22).map(str::to_owned).collect()
     };
 
     for language in Language::ALL {
         let mut app = at_the_limit(plain(), language);
         let with_message = bars(&mut app);
-        app.ui.notifier.dismiss();
+        app.notifier.dismiss();
         assert_eq!(with_message, bars(&mut app), "{language}");
     }
 }
@@ -65,9 +65,9 @@ fn every_row_of_a_long_message_has_the_background_of_a_bar() {
 #[slow]
 #[test]
 fn a_click_selects_the_row_that_was_drawn_above_a_long_message() {
-    let mut app = sandbox(plain(), Language::English);
-    frame(&mut app, &format!(": 'clusterroles' enter {}", "down ".repeat(40)), SMALL);
-    app.ui.notifier.show_persistent("word ".repeat(40), Meaning::Bad);
+    let mut app = super::in_lesson_layout();
+    frame(&mut app, &format!("? ':clusterroles' enter {}", "down ".repeat(40)), SMALL);
+    app.notifier.show_persistent("word ".repeat(40), Meaning::Bad);
 
     let table = picture::text(&frame(&mut app, "", SMALL));
     let row = table.lines().nth(8).unwrap();

@@ -49,10 +49,10 @@ fn a_service_sends_to_the_wrong_port_at_each_size_with_the_sheet_and_in_ascii() 
     learner.run("kubectl exec early -- wget -qO- web");
     assert_snapshot!("02-service-wrong-port", learner.screen());
 
-    learner.app.ui.theme.glyphs = Glyphs::Ascii;
+    learner.app.set_glyphs(Glyphs::Ascii);
     assert_snapshot!("14-ascii-no-colour", learner.screen());
 
-    learner.app.ui.theme.glyphs = Glyphs::Unicode;
+    learner.app.set_glyphs(Glyphs::Unicode);
     learner.size = SMALL;
     assert_snapshot!("07-service-80x24", learner.screen());
 
@@ -113,7 +113,7 @@ fn the_control_plane_opens_when_a_machine_of_it_is_off() {
 fn the_messages_of_a_command_are_a_sequence_diagram() {
     let mut learner =
         after("control-loop", &["kubectl scale deployment shop --replicas=3", "wait 5s"]);
-    assert_snapshot!("09-who-talked-to-whom", learner.press("? 5"));
+    assert_snapshot!("09-who-talked-to-whom", learner.press("? ':trace' enter"));
 }
 
 #[slow]
@@ -136,7 +136,7 @@ fn a_crowded_cluster_has_marks_for_its_pods() {
          kubectl create deploy app-$n -n $space --image=nginx --replicas=3; done; done >/dev/null",
     );
     learner.run("clear; wait 20s; fault NodeDown node-7; wait 50s");
-    assert_snapshot!("13-crowded", learner.press("? q wait:4s"));
+    assert_snapshot!("13-crowded", learner.press("esc wait:4s"));
 }
 
 #[slow]

@@ -6,24 +6,25 @@ use std::sync::LazyLock;
 
 use ratatui::buffer::Buffer;
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
-use podlab_app::state::preferences::Keyboard;
 use podlab_app::symbols::Glyphs;
 use podlab_engine::{SimDuration, SortedSet};
 use podlab_scenario::Language;
 use podlab_session::Session;
 use podlab_test_macros::slow;
 
-use crate::app::{App, Start};
+use crate::app::TerminalApp;
 use crate::capture::picture;
-use crate::capture::screenshot::{Keys, run_keys, run_keys_on};
+use crate::capture::screenshot::{Keys, run_keys};
 use crate::theme::{Colours, Theme};
 
 mod activity;
 mod advice;
 mod dashboard;
 mod echo;
+mod every_key;
 mod every_screen;
 mod every_step;
 mod exam;
@@ -49,6 +50,7 @@ mod newcomer;
 mod node_shell;
 mod obstacles;
 mod picture_pane;
+mod plain_mode;
 mod printed_keys;
 mod question;
 mod reference;
@@ -73,9 +75,9 @@ mod why;
 const SMALL: (u16, u16) = (80, 24);
 const LARGE: (u16, u16) = (120, 36);
 
-fn app(language: Language, theme: Theme) -> App {
+fn app(language: Language, theme: Theme) -> TerminalApp {
     let lesson_list = LessonList::open(vec![LessonList::sandbox().unwrap()], None).unwrap();
-    App::new(lesson_list, theme, Locale::new(language), Start { seed: 1, speed: 1_000 })
+    TerminalApp::new(lesson_list, theme, Locale::new(language), Start { seed: 1, speed: 1_000 })
 }
 
 fn plain() -> Theme {
@@ -98,32 +100,36 @@ static LESSON: LazyLock<Session> = LazyLock::new(|| {
     session
 });
 
-fn in_lesson_layout() -> App {
-    let mut app = app(Language::English, plain());
+fn in_lesson_layout() -> TerminalApp {
+    lesson_in(plain(), Language::English)
+}
+
+fn lesson_in(theme: Theme, language: Language) -> TerminalApp {
+    let mut app = app(language, theme);
     app.attach(LESSON.clone());
-    app.settle();
+    app.follow_session();
     app
 }
 
-fn sandbox(theme: Theme, language: Language) -> App {
+fn sandbox(theme: Theme, language: Language) -> TerminalApp {
     let mut app = app(language, theme);
     app.attach(SANDBOX.clone());
-    app.settle();
+    app.follow_session();
     app
 }
 
-fn frame(app: &mut App, keys: &str, size: (u16, u16)) -> Buffer {
+fn frame(app: &mut TerminalApp, keys: &str, size: (u16, u16)) -> Buffer {
     run_keys(app, Keys::parse(keys).unwrap(), size)
 }
 
-/// The screen after a learner's keys. Unlike with `Learner`, no time passes after the last.
-fn pressed(app: &mut App, keys: &str, size: (u16, u16)) -> String {
-    picture::text(&run_keys_on(app, Keyboard::Shell, Keys::parse(keys).unwrap(), size))
+/// The screen after these keys. Unlike with `Learner`, no time passes after the last.
+fn pressed(app: &mut TerminalApp, keys: &str, size: (u16, u16)) -> String {
+    picture::text(&frame(app, keys, size))
 }
 
-/// Presses a script's keys on a small screen, which then has to show all of `expected`.
+/// Presses keys on a small screen, which then has to show all of `expected`.
 #[track_caller]
-fn expect(app: &mut App, keys: &str, expected: &[&str]) -> String {
+fn expect(app: &mut TerminalApp, keys: &str, expected: &[&str]) -> String {
     showing(picture::text(&frame(app, keys, SMALL)), keys, expected)
 }
 
@@ -136,44 +142,44 @@ fn showing(shown: String, keys: &str, expected: &[&str]) -> String {
 }
 
 fn seen(keys: &str, size: (u16, u16)) -> String {
-    picture::text(&frame(&mut sandbox(plain(), Language::English), keys, size))
+    picture::text(&frame(&mut in_lesson_layout(), keys, size))
 }
 
 /// Every screen, and the keys that lead there from the lesson.
 const SCREENS: [(&str, &str); 33] = [
     ("lesson", ""),
-    ("topology", "2"),
-    ("pods", "3"),
-    ("pods-wide", "3 W S S"),
-    ("events", "4"),
-    ("trace", "5 up up"),
-    ("scheduler", "6"),
-    ("etcd", "7"),
-    ("quota", "8"),
-    ("users", "U down"),
-    ("flows", ": 'flows' enter"),
-    ("load", "9"),
-    ("usage", ": 'usage' enter"),
-    ("releases", "v"),
-    ("inside", "3 i"),
-    ("ending", "3 t"),
-    ("ended", "; 'delete pod --all --wait=false' enter esc > > > t"),
-    ("network", "N"),
-    ("services", ": 'wiring' enter"),
-    ("dns", ": 'dns' enter"),
-    ("route", "T"),
-    ("describe", "3 d"),
-    ("yaml", "3 y"),
-    ("logs", "3 l"),
-    ("tree", "3 o"),
-    ("why", "3 w"),
+    ("topology", "? ':topology' enter"),
+    ("pods", "? ':pods' enter"),
+    ("pods-wide", "? ':pods' enter W S S"),
+    ("events", "? ':timeline' enter"),
+    ("trace", "? ':trace' enter up up"),
+    ("scheduler", "? ':scheduler' enter"),
+    ("etcd", "? ':etcd' enter"),
+    ("quota", "? ':quota' enter"),
+    ("users", "? U down"),
+    ("flows", "? ':flows' enter"),
+    ("load", "? ':load' enter"),
+    ("usage", "? ':usage' enter"),
+    ("releases", "? v"),
+    ("inside", "? ':pods' enter i"),
+    ("ending", "? ':pods' enter t"),
+    ("ended", "'delete pod --all --wait=false' enter esc ? , , , esc ? t"),
+    ("network", "? N"),
+    ("services", "? ':wiring' enter"),
+    ("dns", "? ':dns' enter"),
+    ("route", "? T"),
+    ("describe", "? ':pods' enter d"),
+    ("yaml", "? ':pods' enter y"),
+    ("logs", "? ':pods' enter l"),
+    ("tree", "? ':pods' enter o"),
+    ("why", "? ':pods' enter w"),
     ("help", "?"),
-    ("fault", "x down"),
-    ("prompt", "; 'get nodes' enter"),
-    ("command", ": 'po'"),
-    ("filter", "3 / 'web'"),
-    ("confirm", "3 ctrl-d"),
-    ("compare", "f"),
+    ("fault", "? x down"),
+    ("prompt", "'get nodes' enter"),
+    ("command", "? ':po'"),
+    ("filter", "? ':pods' enter / 'web'"),
+    ("confirm", "? ':pods' enter ctrl-d"),
+    ("compare", "? f"),
 ];
 
 #[slow]
@@ -200,7 +206,7 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
 fn every_screen_draws_behind_the_prompt_of_a_low_terminal() {
     for (_, keys) in SCREENS {
         let mut app = sandbox(plain(), Language::English);
-        frame(&mut app, &format!("{keys} ;"), SMALL);
+        frame(&mut app, &format!("{keys} ? ;"), SMALL);
         for height in 8..17 {
             frame(&mut app, "", (80, height));
         }
@@ -259,21 +265,21 @@ fn chinese_keeps_its_columns() {
 #[slow]
 #[test]
 fn a_pod_can_be_deleted_from_the_table() {
-    let shown = seen("3 ctrl-d enter", LARGE);
+    let shown = seen("? ':pods' enter ctrl-d enter", LARGE);
     assert!(shown.contains("deleted"), "{shown}");
 }
 
 #[slow]
 #[test]
 fn the_owner_tree_leads_from_a_pod_to_its_job() {
-    let shown = seen("; 'create job a --image=nginx' enter esc > > 3 o", LARGE);
+    let shown = seen("'create job a --image=nginx' enter esc ? , , esc ? ':pods' enter o", LARGE);
     assert!(shown.contains(" Job a ") && shown.contains("└─ Pod a-"), "{shown}");
 }
 
 #[slow]
 #[test]
 fn the_end_of_a_pod_is_told_moment_by_moment() {
-    let deletes = "; 'delete pod --all --wait=false' enter esc > > > > > > t";
+    let deletes = "'delete pod --all --wait=false' enter esc ? , , , , , , esc ? t";
     let shown = seen(deletes, (120, 48));
     for expected in [
         "deleted by kubectl",
@@ -287,14 +293,16 @@ fn the_end_of_a_pod_is_told_moment_by_moment() {
     }
     let beside = seen(&format!("{deletes} tab"), LARGE);
     assert_eq!(beside.matches("preStop").count(), 2, "{beside}");
-    let forked =
-        seen("f esc ; 'delete pod --all --wait=false' enter esc > > > > > > tab esc t", LARGE);
+    let forked = seen(
+        "? f esc 'delete pod --all --wait=false' enter esc ? , , , , , , esc tab esc ? t",
+        LARGE,
+    );
     assert!(forked.contains("Pod terminations"), "{forked}");
 }
 
 #[test]
 fn the_inside_of_a_pod_shows_its_processes_and_where_they_listen() {
-    let shown = seen("3 i", (120, 48));
+    let shown = seen("? ':pods' enter i", (120, 48));
     for expected in ["nginx: master", "port 80, PID 1", "handles", "Signals"] {
         assert!(shown.contains(expected), "{expected} is missing\n{shown}");
     }
@@ -303,9 +311,9 @@ fn the_inside_of_a_pod_shows_its_processes_and_where_they_listen() {
 #[slow]
 #[test]
 fn a_service_shows_whom_it_finds_and_what_does_not_fit() {
-    let shown = seen(": 'wiring' enter", LARGE);
+    let shown = seen("? ':wiring' enter", LARGE);
     assert!(shown.contains("app=web") && shown.matches("listens on 80").count() == 3, "{shown}");
-    let patch = "; 'set selector service web app=wbe' enter esc > : 'wiring' enter";
+    let patch = "'set selector service web app=wbe' enter esc ? , esc ? ':wiring' enter";
     let shown = seen(patch, LARGE);
     assert!(
         shown.contains("No Pod here has the labels app=wbe.") && shown.contains("it has app=web."),
@@ -315,12 +323,12 @@ fn a_service_shows_whom_it_finds_and_what_does_not_fit() {
 
 #[test]
 fn a_request_is_drawn_from_machine_to_machine_and_told_hop_by_hop() {
-    let shown = seen("3 T", LARGE);
+    let shown = seen("? ':pods' enter T", LARGE);
     assert!(
         shown.contains("arrives at pod/web-") && shown.contains("web.default.svc.cluster.local"),
         "{shown}"
     );
-    let shown = seen("T enter '9' enter", LARGE);
+    let shown = seen("? T enter '9' enter", LARGE);
     assert!(shown.contains("lost at"), "{shown}");
 }
 
@@ -332,7 +340,7 @@ fn a_load_is_shown_with_its_scheme() {
     let mut app = app(Language::English, plain());
     app.open(podlab_scenario::load("secure.yaml", &text).unwrap().into()).unwrap();
 
-    let shown = picture::text(&frame(&mut app, "9", SMALL));
+    let shown = picture::text(&frame(&mut app, "? ':load' enter", SMALL));
     assert!(shown.contains("https://web.default"), "{shown}");
 }
 
@@ -341,12 +349,12 @@ fn a_load_is_shown_with_its_scheme() {
 fn looking_back_changes_nothing_and_rewinding_does() {
     let mut app = sandbox(plain(), Language::English);
     let before = app.session().unwrap().present();
-    frame(&mut app, "; 'delete pod --all' enter esc > > [ [", LARGE);
+    frame(&mut app, "'delete pod --all' enter esc ? , , [ [ esc", LARGE);
     assert!(app.session().unwrap().is_in_the_past());
     let looked_from = app.session().unwrap().present();
     frame(&mut app, "esc", LARGE);
     assert_eq!(app.session().unwrap().now(), looked_from);
-    frame(&mut app, "[ [ [ [ [ [ r", LARGE);
+    frame(&mut app, "? [ [ [ [ [ [ r", LARGE);
     assert!(app.session().unwrap().present() <= before);
     assert!(!app.session().unwrap().is_in_the_past());
 }
@@ -354,15 +362,16 @@ fn looking_back_changes_nothing_and_rewinding_does() {
 #[slow]
 #[test]
 fn two_futures_are_compared_where_they_differ() {
-    let mut app = sandbox(plain(), Language::English);
+    let mut app = in_lesson_layout();
     let shown = picture::text(&frame(
         &mut app,
-        "f esc ; 'scale deployment web --replicas=1' enter esc > > > f",
+        "? f esc 'scale deployment web --replicas=1' enter esc ? , , , esc ? f",
         LARGE,
     ));
     assert!(shown.contains("≠"), "{shown}");
-    let is_compared =
-        |row: &str| row.contains("deploy web") && row.contains("3/3") && row.contains("1/1");
+    let is_compared = |row: &str| {
+        row.contains("≠ replicaset/web") && row.contains("3 3 3") && row.contains("1 1 1")
+    };
     assert!(shown.lines().any(is_compared), "{shown}");
 }
 
@@ -377,13 +386,20 @@ fn time_goes_on_only_while_it_runs() {
 }
 
 #[test]
-fn leaving_asks_only_where_something_would_be_lost() {
-    let mut app = sandbox(plain(), Language::English);
-    frame(&mut app, "q", SMALL);
-    assert!(app.session().is_none());
-    assert!(!app.is_over());
-    frame(&mut app, "q", SMALL);
-    assert!(app.is_over());
+fn leaving_asks_the_same_question_in_the_lab_and_in_a_lesson() {
+    for (mut app, leave) in
+        [(sandbox(plain(), Language::English), "q"), (in_lesson_layout(), "esc q")]
+    {
+        expect(&mut app, leave, &["Go to the home screen"]);
+        frame(&mut app, "down enter", SMALL);
+        // A lesson that is under way is not saved here.
+        if app.session().is_some() {
+            frame(&mut app, "y", SMALL);
+        }
+        assert!(app.session().is_none() && !app.is_over());
+        frame(&mut app, "q", SMALL);
+        assert!(app.is_over());
+    }
 }
 
 #[test]
@@ -449,7 +465,7 @@ fn a_shell_in_a_container_has_the_prompt_until_it_ends() {
         app.session().unwrap().cluster().objects(podlab_model::Kind::Pod)[0].key().name.to_string();
     let shown = picture::text(&frame(
         &mut app,
-        &format!("; 'exec -it {name} -- sh' enter 'echo a$((1+1))b' enter"),
+        &format!("'exec -it {name} -- sh' enter 'echo a$((1+1))b' enter"),
         SMALL,
     ));
     assert!(shown.contains("# echo a$((1+1))b") && shown.contains("\n a2b"), "{shown}");

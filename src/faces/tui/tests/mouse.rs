@@ -1,46 +1,46 @@
 //! Clicks, drags and the wheel.
 
-use podlab_app::target::Gesture;
-use podlab_engine::SimDuration;
-use podlab_scenario::Language;
-use podlab_test_macros::slow;
 use ratatui::layout::Position;
 
+use podlab_app::model::clipboard::Clipboard;
+use podlab_app::target::Gesture;
+use podlab_engine::SimDuration;
+use podlab_test_macros::slow;
+
 use super::newcomer::hello;
-use super::{LARGE, SCREENS, SMALL, frame, plain, sandbox};
-use crate::app::App;
-use crate::app::clipboard::{self, Clipboard};
+use super::{LARGE, SCREENS, SMALL, frame};
+use crate::TerminalApp;
 use crate::capture::picture;
 use crate::event::{Event, MouseAction};
 
-pub(super) fn screen(app: &mut App) -> String {
+pub(super) fn screen(app: &mut TerminalApp) -> String {
     picture::text(&frame(app, "", LARGE))
 }
 
 #[track_caller]
-pub(super) fn assert_shows(app: &mut App, expected: &str) {
+pub(super) fn assert_shows(app: &mut TerminalApp, expected: &str) {
     let shown = screen(app);
     assert!(shown.contains(expected), "no {expected:?} in\n{shown}");
 }
 
 #[track_caller]
-pub(super) fn place(app: &mut App, text: &str) -> Position {
+pub(super) fn place(app: &mut TerminalApp, text: &str) -> Position {
     let found = picture::find(&frame(app, "", LARGE), text);
     found.unwrap_or_else(|| panic!("no {text:?} in\n{}", screen(app)))
 }
 
-pub(super) fn send(app: &mut App, action: MouseAction, at: Position) {
+pub(super) fn send(app: &mut TerminalApp, action: MouseAction, at: Position) {
     app.on(Event::Mouse { action, column: at.x, row: at.y });
 }
 
-fn drag(app: &mut App, from: Position, to: Position) {
+fn drag(app: &mut TerminalApp, from: Position, to: Position) {
     send(app, MouseAction::Press, from);
     send(app, MouseAction::Drag, to);
     send(app, MouseAction::Release, to);
 }
 
 #[track_caller]
-pub(super) fn click(app: &mut App, text: &str, count: usize) {
+pub(super) fn click(app: &mut TerminalApp, text: &str, count: usize) {
     let at = place(app, text);
     for _ in 0..count {
         send(app, MouseAction::Press, at);
@@ -48,8 +48,8 @@ pub(super) fn click(app: &mut App, text: &str, count: usize) {
     }
 }
 
-fn in_sandbox(keys: &str) -> App {
-    let mut app = sandbox(plain(), Language::English);
+fn in_sandbox(keys: &str) -> TerminalApp {
+    let mut app = super::in_lesson_layout();
     frame(&mut app, keys, LARGE);
     app
 }
@@ -70,7 +70,7 @@ fn a_command_of_the_story_goes_to_the_prompt_and_the_next_click_runs_it() {
 #[test]
 fn a_click_on_the_task_answers_no_question() {
     let mut app = hello();
-    frame(&mut app, ";", LARGE);
+    frame(&mut app, "? ;", LARGE);
     click(&mut app, "Type the number of your guess", 1);
 
     assert!(app.session().unwrap().lesson().shown_question().is_some());
@@ -79,19 +79,17 @@ fn a_click_on_the_task_answers_no_question() {
 #[slow]
 #[test]
 fn a_node_is_selected_asked_and_broken() {
-    let mut app = in_sandbox("2");
+    let mut app = in_sandbox("esc");
     click(&mut app, "node-2   ", 2);
     click(&mut app, "why   ", 1);
     assert_shows(&mut app, "node/node-2");
 
     frame(&mut app, "esc", LARGE);
-    let node = place(&mut app, "node-2   ");
+    let node = place(&mut app, "node-2 4 cpu");
     send(&mut app, MouseAction::RightPress, node);
     click(&mut app, "break   ", 1);
-    // The fault, and then its target, which is the selected node.
-    click(&mut app, "power off", 1);
-    click(&mut app, "▶  power off", 1);
-    frame(&mut app, "space wait:60s", LARGE);
+    click(&mut app, "A node loses power", 1);
+    frame(&mut app, "wait:60s", LARGE);
     assert_shows(&mut app, "NotReady");
 }
 
@@ -102,11 +100,12 @@ fn tabs_rows_and_the_way_home_lead_where_they_say() {
     click(&mut app, "Messages", 1);
     assert_shows(&mut app, "[Messages]");
 
-    frame(&mut app, "3", LARGE);
+    frame(&mut app, "? ':pods' enter", LARGE);
     click(&mut app, "web-", 2);
     assert_shows(&mut app, "Service Account:");
 
     click(&mut app, "‹", 1);
+    frame(&mut app, "y", LARGE);
     assert_shows(&mut app, "Test yourself");
 }
 
@@ -127,10 +126,10 @@ fn dragging_the_time_bar_looks_back_and_changes_nothing() {
 
 #[test]
 fn the_borders_of_the_story_and_of_the_shell_can_be_dragged() {
-    let mut app = in_sandbox(";");
-    let task = place(&mut app, "FREE");
+    let mut app = in_sandbox("? ;");
+    let task = place(&mut app, "READ");
     drag(&mut app, task, Position { y: task.y + 3, ..task });
-    assert_eq!(place(&mut app, "FREE").y, task.y + 3);
+    assert_eq!(place(&mut app, "READ").y, task.y + 3);
 
     let picture = place(&mut app, "control plane");
     let edge = Position::new(picture.x - 1, 10);
@@ -164,7 +163,7 @@ fn after_a_drag_each_terminal_is_told_its_own_way_to_copy() {
         ("LC_TERMINAL", "iTerm2", "Copied. If your terminal refuses that, hold option"),
         ("VTE_VERSION", "7006", "To copy in this terminal, hold shift"),
     ] {
-        clipboard::set(&mut app, Clipboard::detect(|it| (it == name).then(|| value.to_owned())));
+        app.clipboard = Clipboard::detect(|it| (it == name).then(|| value.to_owned()));
         let from = place(&mut app, "kubectl run hello");
         drag(&mut app, from, Position { x: from.x + 6, ..from });
         assert_shows(&mut app, notice);
@@ -176,7 +175,7 @@ fn after_a_drag_each_terminal_is_told_its_own_way_to_copy() {
 fn whatever_can_be_clicked_leaves_a_screen_that_can_be_drawn() {
     for (name, keys) in SCREENS {
         let open = || {
-            let mut app = sandbox(plain(), Language::English);
+            let mut app = super::in_lesson_layout();
             frame(&mut app, keys, SMALL);
             app
         };

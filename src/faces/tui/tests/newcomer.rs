@@ -7,7 +7,7 @@ use podlab_session::Session;
 use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, plain, pressed, sandbox};
-use crate::app::App;
+use crate::TerminalApp;
 use crate::event::Event;
 
 pub(super) fn seen(keys: &str, size: (u16, u16)) -> String {
@@ -83,7 +83,7 @@ fn an_editor_and_a_watch_end_while_time_stands_still() {
 
 #[test]
 fn pasted_lines_run_one_after_another() {
-    let mut app = sandbox(plain(), Language::English);
+    let mut app = super::in_lesson_layout();
     pressed(&mut app, "", LARGE);
     app.on(Event::Paste("kubectl create namespace tea\nkubectl get namespace \\\n  tea\n".into()));
     let shown = pressed(&mut app, "enter", LARGE);
@@ -96,8 +96,8 @@ fn the_inside_of_a_pod_is_one_key_away_from_the_story() {
 }
 
 #[test]
-fn a_view_that_is_closed_with_its_own_key_leaves_the_lesson() {
-    let shown = seen("? t t", SMALL);
+fn a_view_that_is_closed_leaves_the_lesson() {
+    let shown = seen("? t esc", SMALL);
     assert!(shown.lines().next().unwrap().contains("[Cluster]"), "{shown}");
 }
 
@@ -107,7 +107,7 @@ fn pods_keep_their_names_as_long_as_there_is_room() {
     let named = |size| {
         let shown = pressed(
             &mut super::in_lesson_layout(),
-            "'scale deployment web --replicas=18' enter ? > > > > 1",
+            "'scale deployment web --replicas=18' enter ? , , , , esc",
             size,
         );
         shown.matches(" …").count()
@@ -117,14 +117,14 @@ fn pods_keep_their_names_as_long_as_there_is_room() {
 }
 
 /// The first lesson at its first command, paused.
-pub(super) fn hello() -> App {
+pub(super) fn hello() -> TerminalApp {
     let hello = || Session::open(catalog::find("hello-pod").unwrap().unwrap(), 1).unwrap();
     let mut session = HELLO.get_or_init(hello).clone();
     session.pace_mut().pause();
     (0..2).for_each(|_| session.perform(LessonAction::Advance));
     let mut app = app(Language::English, plain());
     app.attach(session);
-    app.settle();
+    app.follow_session();
     app
 }
 
@@ -150,7 +150,7 @@ fn the_prompt_offers_the_next_command_of_the_story() {
 #[slow]
 #[test]
 fn what_never_happened_is_offered_again() {
-    let shown = first_lesson("1 enter ? > esc right enter ? > { r", SMALL);
+    let shown = first_lesson("1 enter ? , esc right enter ? , { r", SMALL);
     assert!(shown.contains(" kubectl run hello --image=nginx:1.27  ("), "{shown}");
 }
 
@@ -186,14 +186,11 @@ fn why_tells_the_way_of_a_pod_in_plain_sentences() {
 #[slow]
 #[test]
 fn a_quota_says_whom_it_refuses() {
-    let quota = "'create quota small --hard=pods=3' enter ? > > esc";
+    let quota = "'create quota small --hard=pods=3' enter ? , , esc";
     let shown = pressed(
         &mut super::in_lesson_layout(),
-        &format!("{quota} 'scale deployment web --replicas=5' enter ? > > > 8"),
+        &format!("{quota} 'scale deployment web --replicas=5' enter ? , , , ':quota' enter"),
         LARGE,
     );
-    assert!(
-        shown.contains("deployment/web: ") && shown.contains("quota: small, requested"),
-        "{shown}"
-    );
+    assert!(shown.contains("deployment/web: ") && shown.contains("small, requested"), "{shown}");
 }

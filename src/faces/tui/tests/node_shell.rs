@@ -9,7 +9,7 @@ use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, app, expect, plain};
-use crate::app::App;
+use crate::TerminalApp;
 
 const VISITS: &str = r#"
 apiVersion: podlab.dev/v1
@@ -47,11 +47,11 @@ static START: LazyLock<Session> = LazyLock::new(|| {
     session
 });
 
-fn logged_in() -> App {
+fn logged_in() -> TerminalApp {
     let mut app = app(Language::English, plain());
     app.attach(START.clone());
-    app.settle();
-    expect(&mut app, ";", &["$ ssh master-1  (right"]);
+    app.follow_session();
+    expect(&mut app, "? ;", &["$ ssh master-1  (right"]);
     expect(&mut app, "right enter", &["root@master-1:~# cat /etc/hostname  (right"]);
     app
 }
@@ -82,7 +82,7 @@ fn the_commands_for_a_node_are_not_suggested_on_the_workstation() {
 #[test]
 fn a_later_step_suggests_its_own_login() {
     let mut app = logged_in();
-    expect(&mut app, "right enter 'exit' enter esc enter ;", &["$ ssh master-1  (right"]);
+    expect(&mut app, "right enter 'exit' enter enter", &["$ ssh master-1  (right"]);
     expect(&mut app, "right enter", &["# touch again  (right"]);
 }
 
@@ -119,7 +119,7 @@ fn a_command_in_a_hint_has_no_tick_from_an_earlier_step() {
 #[test]
 fn a_learner_who_is_still_logged_in_goes_on_there() {
     let mut app = logged_in();
-    expect(&mut app, "right enter esc enter ;", &["# touch again  (right"]);
+    expect(&mut app, "right enter enter", &["# touch again  (right"]);
     let shown = expect(&mut app, "f2", &["[2 "]);
     assert!(!shown.contains("$ ssh master-1  (right"), "{shown}");
 }
@@ -127,7 +127,7 @@ fn a_learner_who_is_still_logged_in_goes_on_there() {
 #[test]
 fn keys_of_other_screens_never_type_into_the_shell_of_a_node() {
     let mut app = logged_in();
-    expect(&mut app, "esc : 'nodes' enter e", &["[2 "]);
+    expect(&mut app, "esc ? ':nodes' enter e", &["[2 "]);
     expect(&mut app, "f3", &["[1 ", "# cat /etc/hostname  (right"]);
 }
 
@@ -136,12 +136,12 @@ fn keys_of_other_screens_never_type_into_the_shell_of_a_node() {
 fn the_end_lists_what_has_changed_something_also_on_a_node() {
     let mut app = app(Language::English, plain());
     app.attach(START.clone());
-    app.settle();
+    app.follow_session();
     let looks = "'echo hi' enter 'helm list' enter 'cd /tmp' enter";
     let on_node = "'ssh master-1' enter 'hostname' enter 'touch again' enter 'exit' enter";
     let changes = "'ls > made.txt' enter 'create namespace tea' enter";
 
-    let keys = format!("enter ; {looks} {on_node} {changes} esc");
+    let keys = format!("enter {looks} {on_node} {changes} enter 1 enter");
     expect(&mut app, &keys, &["What you did"]);
     let shown = super::mouse::screen(&mut app);
     let timed = shown.lines().filter_map(|row| row.trim_start().strip_prefix("0:"));

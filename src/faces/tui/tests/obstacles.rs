@@ -51,9 +51,8 @@ fn the_advice_against_a_blocked_rollout_works() {
     learner.go_on(&mut |_, _| {});
     learner.press("wait:5s 'kubectl set resources deploy reports --requests=cpu=1' enter wait:3s");
 
-    let context = learner.app.ui.context(podlab_app::screen_name::ScreenName::Lesson);
-    let text =
-        podlab_app::guidance::obstacle::blocked_rollout(&context, learner.session().lesson());
+    let context = learner.app.ui().context(podlab_app::screen_name::ScreenName::Lesson);
+    let text = podlab_app::why::obstacle::blocked_rollout(&context, learner.session().lesson());
     learner.run(text.unwrap().lines().last().unwrap().trim());
     learner.wait(SimDuration::from_secs(90));
     assert!(learner.session().lesson().is_solved(), "{}", learner.screen());

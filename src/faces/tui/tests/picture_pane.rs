@@ -30,18 +30,18 @@ spec:
 #[slow]
 #[test]
 fn a_service_is_selected_with_the_arrows_and_asked_why() {
-    let shown = seen("2 left up", LARGE);
+    let shown = seen("esc left up", LARGE);
     assert!(shown.contains("service/web  type ClusterIP"), "{shown}");
-    let shown = seen("2 left up w", LARGE);
+    let shown = seen("esc left up ? w", LARGE);
     assert!(shown.contains("WHY service/web"), "{shown}");
 }
 
 #[test]
 fn the_control_plane_and_the_system_open_while_they_are_selected() {
-    let closed = seen("2", LARGE);
+    let closed = seen("esc", LARGE);
     assert!(!closed.contains("follower") && !closed.contains("coredns"), "{closed}");
-    assert!(seen("2 home", LARGE).contains("follower"));
-    assert!(seen("2 end", LARGE).contains("coredns"));
+    assert!(seen("esc home", LARGE).contains("follower"));
+    assert!(seen("esc end", LARGE).contains("coredns"));
 }
 
 #[slow]
@@ -51,12 +51,14 @@ fn the_past_and_each_branch_of_a_fork_have_their_own_picture() {
     let mut after = |keys: &str| text(&frame(&mut app, keys, LARGE));
 
     assert!(
-        after("f esc ; 'scale deployment web --replicas=1' enter esc > > 2")
-            .contains("1 of 1 ready")
+        after(
+            "? f esc 'scale deployment web --replicas=1' enter esc ? , , esc ? ':topology' enter"
+        )
+        .contains(" 1/1 ")
     );
-    assert!(after("[ [ [").contains("3 of 3 ready"));
-    assert!(after("esc").contains("1 of 1 ready"));
-    assert!(after("f tab esc 2").contains("3 of 3 ready"));
+    assert!(after("? [ [ [ esc").contains(" 3/3 "));
+    assert!(after("esc").contains(" 1/1 "));
+    assert!(after("? f tab esc ? ':topology' enter").contains(" 3/3 "));
 }
 
 #[slow]
@@ -66,7 +68,7 @@ fn an_exam_shows_only_symptoms() {
         let yaml = format!("{UNSCHEDULABLE}  {assessment}\n");
         let mut app = app(Language::English, plain());
         app.open(podlab_scenario::load("large.yaml", &yaml).unwrap().into()).unwrap();
-        text(&frame(&mut app, "wait:3s : 'topology' enter", LARGE))
+        text(&frame(&mut app, "wait:3s ? ':topology' enter", LARGE))
     };
 
     let lesson = shown("");
@@ -122,12 +124,12 @@ fn a_reason_is_shown_only_after_the_guess() {
     learner.leave_step();
     learner.run("kubectl scale deployment hello --replicas=3 -n trial");
     learner.press("wait:9s");
-    assert_drawn(&learner, LARGE_PANE, &["2 of 3 ready"], &["1 refused", "web"]);
+    assert_drawn(&learner, LARGE_PANE, &["2 of 3 ready"], &["1 rejected", "web"]);
 
     let answer = learner.session().lesson().answer_action(1);
     learner.session_mut().perform(answer);
     learner.press("wait:1s");
-    assert_drawn(&learner, LARGE_PANE, &["1 refused"], &[]);
+    assert_drawn(&learner, LARGE_PANE, &["1 rejected"], &[]);
     let side = learner.panes().side;
     assert!(side.trim_end().lines().last().unwrap().contains("hello"), "{side}");
 }
@@ -144,7 +146,12 @@ fn a_pod_that_a_restarted_kubelet_refuses_is_reported_with_the_time_of_its_end()
     learner.run("kubectl label node node-1 disk-; ssh node-1 systemctl restart kubelet");
 
     let shown = learner.press("wait:20s");
-    assert!(shown.contains("1:00  app is not running: NodeAffinity."), "{shown}");
+    assert!(shown.contains("app has the status NodeAffinity"), "{shown}");
+    let session = learner.session();
+    let picture =
+        podlab_picture::Picture::of(session.cluster(), &podlab_picture::Options::default());
+    let pod = picture.pods().find(|pod| *pod.id.name == *"app").unwrap();
+    assert_eq!(pod.since.since(session.arrived_at()).as_secs(), 60);
 }
 
 #[test]

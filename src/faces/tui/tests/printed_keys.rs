@@ -1,11 +1,14 @@
-//! Every key that a footer, a story or a message offers works when it is typed as it is printed.
+//! Every key that a footer, a story or a message offers works .
 
-use podlab_app::state::terminals::Terminals;
+use podlab_app::command::chord::Chord;
+use podlab_app::keys::layer::Layer;
+use podlab_app::screen_name::ScreenName;
 use podlab_engine::SortedSet;
 use podlab_scenario::catalog;
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
+use crate::capture::screenshot::{KeyStep, Keys};
 
 const SIZE: (u16, u16) = (160, 36);
 /// A scenario, and the keys that lead to a place in it.
@@ -36,77 +39,45 @@ fn keys_after<'t>(text: &'t str, opening: &'t str) -> impl Iterator<Item = Strin
     })
 }
 
-/// Returns the screen, without its figures: the pause of a moment may move a count by one.
-#[track_caller]
-fn assert_works_with_its_space(place: (&str, &str), key: &str) -> String {
-    let [terse, literal] = ["?", "'? '"].map(|mark| after(place, &format!("{mark} {key}")));
-    assert_eq!(terse, literal, "? {key} in {place:?}");
-    literal
-}
-
+/// The screen without its figures: the pause of a moment may move a count by one.
 fn after(place: (&str, &str), keys: &str) -> String {
     at(place).press(keys).replace(|it: char| it.is_ascii_digit(), "")
 }
 
 #[slow]
 #[test]
-fn the_keys_of_footers_work_with_their_space() {
+fn the_keys_of_footers_do_something() {
     for place in PLACES {
         let (screen, idle) = (at(place).screen(), after(place, "?"));
-        let of_view = (place == PLACES[1]).then(|| "+".to_owned());
-        for key in keys_after(screen.lines().last().unwrap(), " ? ").chain(of_view) {
-            assert_ne!(assert_works_with_its_space(place, &key), idle, "? {key} does nothing");
+
+        for key in keys_after(screen.lines().last().unwrap(), " ? ") {
+            assert_ne!(after(place, &format!("? {key}")), idle, "? {key} does nothing");
         }
     }
 }
 
 #[slow]
 #[test]
-fn the_keys_of_stories_and_messages_work_with_their_space() {
+fn the_keys_of_stories_and_messages_do_something() {
     let messages = include_str!("../../../../assets/locales/en.ftl");
     let texts = catalog::FILES.iter().map(|(_, text)| *text).chain([messages]);
     let keys = SortedSet::from_iter(texts.flat_map(|text| keys_after(text, "`? ")));
     assert!(keys.len() > 20, "{keys:?}");
     for key in keys.iter() {
-        assert_works_with_its_space(PLACES[0], key);
-    }
-}
+        let mut learner = at(PLACES[0]);
+        learner.press("?");
+        let Some(KeyStep::Key(first)) = Keys::parse(key).unwrap().0.into_iter().next() else {
+            panic!("{key}")
+        };
+        let entry = Layer::of(&learner.app.context()).entry(Chord::of(&first));
+        assert!(entry.is_some(), "? {key} is not on the key sheet");
 
-#[slow]
-#[test]
-fn the_shell_never_gets_the_rest_of_a_word() {
-    for (keys, expected) in [
-        ("'?help'", None),
-        ("'? what is a pod'", Some("what is a pod")),
-        ("'?ls'", Some("ls")),
-        ("'?base64 --help'", Some("base64 --help")),
-        ("? + 'ls'", Some("ls")),
-        ("? + + 'docs pod'", Some("docs pod")),
-        ("? alt-s 'ave x'", Some("save x")),
-        ("? h 'pwd'", Some("pwd")),
-        ("? h wait:1s 'kubctl'", Some("kubctl")),
-    ] {
-        let mut learner = Learner::at("pending-cpu", SIZE);
-        let screen = learner.press(&format!("{keys} enter wait:1s"));
-        let last = learner.app.ui.active.as_ref().unwrap().commands().last();
-        assert_eq!(last.map(|it| &*it.line), expected, "{keys}\n{screen}");
-        assert!(!learner.session().pace().is_paused());
-    }
-}
-
-#[slow]
-#[test]
-fn help_costs_no_hint_when_it_is_typed_as_the_footer_prints_it() {
-    for (keys, hints) in [
-        ("'? help' enter", 0),
-        ("? h wait:200ms e wait:200ms 'lp' enter", 0),
-        ("'? h'", 1),
-        ("'? h' 'echo' enter", 1),
-        ("'? h' '? h'", 2),
-    ] {
-        let mut learner = Learner::at("first-pod", SIZE);
-        let screen = learner.press(keys);
-        assert_eq!(learner.session().lesson().hints_taken(), hints, "{keys}\n{screen}");
+        // A name after `:` opens its view, or runs its command, and so closes the menu.
+        learner.press(key);
+        assert!(
+            !key.starts_with("':") || learner.app.workspace.front() != ScreenName::Failures,
+            "{key}"
+        );
     }
 }
 
@@ -115,7 +86,7 @@ fn help_costs_no_hint_when_it_is_typed_as_the_footer_prints_it() {
 fn a_space_by_itself_still_pauses_also_in_a_view() {
     for place in &PLACES[..2] {
         let mut learner = at(*place);
-        learner.press("? space wait:4s w");
+        learner.press("space wait:4s");
         assert!(learner.session().pace().is_paused());
     }
 }

@@ -117,7 +117,7 @@ fn the_prompt_suggests_nothing_in_a_step_that_is_done_alone() {
 #[test]
 fn a_question_stands_between_the_scene_and_the_command_that_answers_it() {
     let story = without_goal((200, 50)).panes().story;
-    let places = ["kubectl create quota", "GUESS FIRST", "kubectl scale"].map(|it| story.find(it));
+    let places = ["kubectl create quota", "PREDICT", "kubectl scale"].map(|it| story.find(it));
     assert!(places[0].is_some() && places.is_sorted(), "{story}");
 }
 
@@ -213,10 +213,10 @@ fn text_that_an_open_question_cuts_off_has_a_marker() {
     let mut learner = Learner::at("message-trace", (80, 24));
     let mut screen = learner.press("");
     for _ in 0..6 {
-        if !screen.contains("GUESS FIRST") {
+        if !screen.contains("PREDICT") {
             screen = learner.press("enter");
         }
     }
-    assert!(screen.contains("GUESS FIRST") && !screen.contains("--show-events"), "{screen}");
+    assert!(screen.contains("PREDICT") && !screen.contains("--show-events"), "{screen}");
     assert!(screen.contains('↓'), "{screen}");
 }

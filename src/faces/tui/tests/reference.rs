@@ -4,15 +4,15 @@ use insta::assert_snapshot;
 use ratatui::style::Modifier;
 
 use podlab_app::locale::Locale;
+use podlab_app::pane::reference;
 use podlab_app::plain::block::Block;
-use podlab_app::wording::reference;
+use podlab_plain::PlainMode;
 use podlab_scenario::{Language, glossary};
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, sandbox};
 use crate::capture::picture;
-use crate::plain::PlainMode;
 use crate::typeset::markdown;
 
 fn in_lesson(size: (u16, u16)) -> Learner {
@@ -55,11 +55,11 @@ fn a_term_of_the_story_is_underlined_and_opens_its_entry() {
 
 #[slow]
 #[test]
-fn the_key_lists_the_terms_of_the_step_first_and_closes_the_list_again() {
+fn the_index_lists_the_terms_of_the_step_first() {
     let mut learner = Learner::at("naked-pod", SMALL);
-    assert_snapshot!("index", learner.press("? /"));
+    assert_snapshot!("index", learner.press("'docs' enter"));
     assert!(learner.click("kubectl,").contains("DOCS kubectl"));
-    assert!(!learner.press("? /").contains("DOCS"));
+    assert!(!learner.press("esc").contains("DOCS"));
 }
 
 #[slow]
@@ -82,7 +82,7 @@ fn an_example_is_saved_by_a_flag_or_pasted_into_the_editor_by_a_click() {
 fn the_reference_is_open_in_an_exam_and_does_not_list_the_terms_of_a_task() {
     let exam = include_str!("../../../../tests/it/lessons/attempt/hosts.yaml");
     let mut learner = Learner::of(podlab_scenario::load("exam.yaml", exam).unwrap().into(), LARGE);
-    let index = learner.press("? /");
+    let index = learner.press("'docs' enter");
     assert!(index.contains("DOCS All terms") && !index.contains("In this step"), "{index}");
 
     learner.press("'ssh one' enter wait:1s");

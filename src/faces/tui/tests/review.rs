@@ -3,9 +3,11 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::state::course::{self, Mark};
 use podlab_app::state::lesson_list::LessonList;
+use podlab_app::update::review;
 use podlab_engine::{Seed, SimDuration};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Language, Lesson, catalog};
@@ -13,7 +15,7 @@ use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain, suggestions};
-use crate::app::{App, Start, history};
+use crate::app::TerminalApp;
 
 const DAY: u64 = 86_400;
 
@@ -26,7 +28,7 @@ impl Device {
     /// At the course page of home, with these lessons solved today in a file of version 1.
     fn with_solved(lessons: &[(&str, usize)]) -> Self {
         let list = LessonList::built_in(None).unwrap();
-        let mut app = App::new(
+        let mut app = TerminalApp::new(
             list,
             plain(),
             Locale::new(Language::English),
@@ -34,13 +36,13 @@ impl Device {
         );
         let seconds = Rc::new(Cell::new(1_800_000_000));
         let clock = Rc::clone(&seconds);
-        history::keep(&mut app, Box::new(move || clock.get()), None);
+        review::keep(&mut app, Box::new(move || clock.get()), None);
 
         let mut progress = podlab_session::Progress::default();
         for (name, hints) in lessons {
             progress.record(name, 1, true, *hints, 60);
         }
-        history::merge(&mut app, &progress.to_json()).unwrap();
+        review::merge(&mut app, &progress.to_json()).unwrap();
         let mut learner = Learner::with(app, LARGE);
         learner.press("3");
         Self { learner, seconds }

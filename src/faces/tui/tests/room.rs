@@ -13,7 +13,7 @@ use crate::typeset::markdown;
 
 /// The columns of the story, and the rows of the shell.
 fn sizes(learner: &Learner) -> (u16, u16) {
-    let ui = &learner.app.ui;
+    let ui = learner.app.ui();
     let context = ui.context(ScreenName::Prompt);
     (crate::screen::panes::story_columns(&context, context.body), ui.layout().shell.height)
 }
@@ -183,7 +183,7 @@ fn a_wrapped_line_of_yaml_cannot_be_taken_for_another_line() {
 #[test]
 fn a_view_stands_beside_the_story_without_a_frame() {
     let mut learner = Learner::at("sigterm", LARGE);
-    for keys in ["? 6", "? 7", "? t", "? : 'storage' enter"] {
+    for keys in ["? ':scheduler' enter", "? ':etcd' enter", "? t", "? : 'storage' enter"] {
         let screen = learner.press(keys);
         assert!(screen.contains("A worker runs") && !screen.contains('╭'), "{screen}");
         assert!(!screen.contains("[Cluster]"), "{screen}");
@@ -194,5 +194,5 @@ fn a_view_stands_beside_the_story_without_a_frame() {
 #[test]
 fn a_small_shell_gives_up_the_row_that_brings_a_question_into_sight() {
     let screen = Learner::at("statefulset", SMALL).screen();
-    assert!(screen.contains("GUESS FIRST"), "{screen}");
+    assert!(screen.contains("PREDICT"), "{screen}");
 }

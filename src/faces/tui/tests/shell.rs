@@ -11,23 +11,23 @@ use podlab_session::{Input, Session};
 use podlab_test_macros::slow;
 
 use super::newcomer::hello;
-use super::{LARGE, SANDBOX, SMALL, app, expect, frame, plain, sandbox, seen};
-use crate::app::App;
+use super::{LARGE, SANDBOX, SMALL, app, expect, frame, plain, seen};
+use crate::TerminalApp;
 use crate::capture::picture;
 use crate::event::Event;
 use crate::theme::{Colours, Theme};
 
-fn shell() -> App {
-    let mut app = sandbox(plain(), Language::English);
-    frame(&mut app, ";", SMALL);
+fn shell() -> TerminalApp {
+    let mut app = super::in_lesson_layout();
+    frame(&mut app, "", SMALL);
     app
 }
 
-fn session(app: &App) -> &Session {
+fn session(app: &TerminalApp) -> &Session {
     app.session().unwrap()
 }
 
-fn sizes(app: &App) -> Vec<(u16, u16)> {
+fn sizes(app: &TerminalApp) -> Vec<(u16, u16)> {
     let inputs = session(app).learner_inputs().filter_map(|entry| match entry.input {
         Input::TerminalSize { columns, rows, .. } => Some((columns, rows)),
         _ => None,
@@ -49,12 +49,13 @@ fn an_empty_pane_says_what_it_is_and_pipes_work() {
 #[test]
 fn the_size_is_journalled_only_when_it_changes() {
     let mut app = shell();
-    frame(&mut app, "'seq 40' enter 'true' enter esc ; pgup", SMALL);
+    frame(&mut app, "'seq 40' enter 'true' enter pgup pgdn", SMALL);
     assert_eq!(sizes(&app), [(78, 7)]);
 
+    app.tui.give_room_back(&mut app.app);
     frame(&mut app, "f4 f4", SMALL);
     frame(&mut app, "", LARGE);
-    assert_eq!(sizes(&app), [(78, 7), (78, 20), (78, 7), (118, 10)]);
+    assert_eq!(sizes(&app), [(78, 7), (78, 20), (78, 7), (118, 11)]);
     assert_eq!(session(&app).learner_actions().count(), 2);
 }
 
@@ -76,8 +77,8 @@ fn while_time_is_paused_typing_takes_none() {
 fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
     let mut app = shell();
     expect(&mut app, "'vi note' enter 'ihello' esc", &["\n hello", " ctrl-] help"]);
-    expect(&mut app, "ctrl-]", &["Deployment web"]);
-    expect(&mut app, "; ':wq' enter 'wc -c note' enter", &["\n 6 note"]);
+    expect(&mut app, "ctrl-]", &["PRESS A KEY"]);
+    expect(&mut app, "esc ':wq' enter 'wc -c note' enter", &["\n 6 note"]);
 }
 
 #[slow]
@@ -85,7 +86,7 @@ fn esc_belongs_to_vim_and_another_key_leaves_it_open() {
 fn keys_of_other_screens_never_type_into_an_editor_or_half_a_line() {
     for busy in ["'vi note' enter 'ihalf'", "'echo half'"] {
         let mut app = shell();
-        expect(&mut app, &format!("{busy} ctrl-] 3 ctrl-d enter"), &["deleted", "[2 "]);
+        expect(&mut app, &format!("{busy} ctrl-] ':pods' enter ctrl-d enter"), &["deleted", "[2 "]);
         let shown = expect(&mut app, "f3", &["half", "[1 "]);
         assert!(!shown.contains("delete pods"), "{shown}");
     }
@@ -100,13 +101,13 @@ fn exit_closes_the_tab_and_a_new_shell_follows_the_last() {
     assert!(!shown.contains("2 bash"), "{shown}");
 
     expect(&mut app, "ctrl-d", &[]);
-    assert!(!expect(&mut app, "; 'echo three' enter", &["\n three"]).contains("\n one"));
+    assert!(!expect(&mut app, "'echo three' enter", &["\n three"]).contains("\n one"));
 }
 
 #[test]
 fn a_tab_can_be_clicked_and_there_are_nine() {
     let mut app = shell();
-    expect(&mut app, &"f2 ".repeat(9), &["[9 ", "All nine terminals"]);
+    expect(&mut app, &"f2 ".repeat(10), &["[9 ", "All nine terminals"]);
     let first = picture::find(&frame(&mut app, "", SMALL), "1 bash").unwrap();
     app.on(Event::Click { column: first.x, row: first.y });
     expect(&mut app, "", &["[1 "]);
@@ -125,7 +126,7 @@ fn the_command_after_a_watch_gets_another_tab() {
 #[test]
 fn a_long_output_shows_its_end_and_is_paged_while_the_next_command_is_typed() {
     let mut app = shell();
-    let end = ["35 more lines above; pgup", "\n 140", "echo next"];
+    let end = ["22 more lines above; pgup", "\n 140", "echo next"];
     let shown = expect(&mut app, "'seq 101 140' enter 'echo next'", &end);
 
     // No line is skipped from page to page.
@@ -158,10 +159,10 @@ fn output_without_a_line_break_does_not_run_into_the_prompt() {
 #[slow]
 #[test]
 fn colours_are_those_of_the_theme_and_sequences_stay_in_the_pane() {
-    let keys = r#"; "printf '\033]0;title\a\033[1;31m\121\033[m\n'" enter"#;
+    let keys = r#""printf '\033]0;title\a\033[1;31m\121\033[m\n'" enter"#;
     for colours in [Colours::True, Colours::Sixteen, Colours::None] {
         let theme = Theme { colours, ..plain() };
-        let buffer = frame(&mut sandbox(theme, Language::English), keys, SMALL);
+        let buffer = frame(&mut super::lesson_in(theme, Language::English), keys, SMALL);
         let cell = buffer.content().iter().rfind(|cell| cell.symbol() == "Q").unwrap();
 
         assert_eq!(cell.fg, theme.style(Meaning::Bad).fg.unwrap_or(Color::Reset));
@@ -174,7 +175,11 @@ fn colours_are_those_of_the_theme_and_sequences_stay_in_the_pane() {
 #[test]
 fn the_past_shows_the_terminal_as_it_was_and_typing_ends_the_view() {
     let mut app = shell();
-    frame(&mut app, "'echo early' enter esc > > > ; 'echo late' enter esc > [ [ ;", SMALL);
+    frame(
+        &mut app,
+        "'echo early' enter esc ? , , , esc 'echo late' enter esc ? , [ [ esc ? ;",
+        SMALL,
+    );
     let inputs = session(&app).journal().len();
 
     let shown = picture::text(&frame(&mut app, "", LARGE));
@@ -195,19 +200,19 @@ fn an_open_editor_is_there_again_when_the_attempt_is_resumed() {
     let attempt = Attempt::parse("attempt", &session(&first).attempt_text()).unwrap();
     second.load(attempt, Opening::Continued).unwrap();
     second.finish_loading();
-    expect(&mut second, ";", &["\n unsaved"]);
+    expect(&mut second, "? ;", &["\n unsaved"]);
 }
 
 #[test]
 fn commands_from_before_the_workstation_stand_above_the_first_prompt() {
-    let mut earlier = SANDBOX.clone();
+    let mut earlier = super::LESSON.clone();
     earlier.kubectl_at_terminal("create namespace tea");
     let mut app = app(Language::English, plain());
     app.attach(earlier);
 
     expect(
         &mut app,
-        "; 'echo new' enter",
+        "'echo new' enter",
         &["$ kubectl create namespace tea", "tea created", "\n new"],
     );
 }
@@ -244,7 +249,7 @@ fn the_task_of_an_exam_is_whole_beside_or_above_an_editor() {
     let scenario = app.lesson_list().find(&name).unwrap();
     let task = scenario.spec().steps[0].say.get(Language::English).replace('`', "");
     app.open(scenario).unwrap();
-    frame(&mut app, "; 'vi a.yaml' enter wait:100ms", SMALL);
+    frame(&mut app, "'vi a.yaml' enter wait:100ms", SMALL);
 
     for size in [SMALL, (100, 30), LARGE] {
         let shown = picture::text(&frame(&mut app, "", size));
@@ -260,29 +265,17 @@ fn the_alias_of_kubectl_opens_the_pane_and_its_space_pauses_nothing() {
 }
 
 #[test]
-fn a_page_without_a_shell_of_its_own_opens_the_workstation() {
-    let mut app = sandbox(plain(), Language::English);
-    app.ui.dispatch(&podlab_app::action::Action::OwnShell);
-    app.redirect_shell_request();
-    expect(&mut app, "'echo here' enter", &["\n here"]);
-}
-
-#[test]
 fn the_key_that_edits_starts_the_editor_of_the_shell() {
-    let shown = seen("; 'export KUBE_EDITOR=vim' enter esc 3 e", LARGE);
+    let shown = seen("'export KUBE_EDITOR=vim' enter esc ? ':pods' enter e", LARGE);
     assert!(shown.contains("kind: Pod") && shown.contains("ctrl-] help"), "{shown}");
 }
 
 #[slow]
 #[test]
-fn in_a_script_any_command_opens_the_prompt_and_its_first_letter_leaves_no_trace() {
-    for (view, title) in [("1", "[Cluster]"), ("3", "[pods]")] {
-        for command in ["get pods", "delete pod", "logs", "scale", "exec", "top", "vi a", "ls"] {
-            expect(&mut hello(), &format!("{view} '{command}'"), &[title, &format!("$ {command}")]);
-        }
+fn in_the_cluster_any_letter_begins_a_command() {
+    for command in ["get pods", "delete pod", "logs", "scale", "exec", "top", "vi a", "ls"] {
+        expect(&mut hello(), &format!("esc '{command}'"), &["[Cluster]", &format!("$ {command}")]);
     }
-    let above_shell = |keys| expect(&mut hello(), keys, &[]).lines().take(16).collect::<String>();
-    assert_eq!(above_shell("'get' esc"), above_shell(""));
-    expect(&mut hello(), "s 'cat'", &["exec greeter -n default -- cat"]);
+    expect(&mut hello(), "? s 'cat'", &["exec greeter -n default -- cat"]);
     expect(&mut hello(), "'docker ps' enter", &["CONTAINER ID   IMAGE"]);
 }

@@ -1,8 +1,9 @@
 //! The notes below commands with a slip in them.
 
 use insta::assert_snapshot;
+
+use podlab_app::listing;
 use podlab_app::state::terminals::Terminals;
-use podlab_app::why::listing;
 use podlab_engine::SimDuration;
 use podlab_test_macros::slow;
 
@@ -12,9 +13,9 @@ const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: NAME\nspec:\n  
 
 /// The note below the last command.
 fn note(learner: &Learner) -> String {
-    let active = learner.app.ui.active.as_ref().unwrap();
+    let active = learner.app.active.as_ref().unwrap();
     let last = active.terminal().and_then(|it| it.commands().back());
-    let lines = last.map(|it| active.view().slip_notes.after(it, &learner.app.ui.locale));
+    let lines = last.map(|it| active.view().slip_notes.after(it, &learner.app.locale));
     listing::as_text(&lines.unwrap_or_default())
 }
 

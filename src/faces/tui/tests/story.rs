@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use podlab_app::Start;
 use podlab_app::locale::Locale;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_scenario::{Language, catalog, load};
@@ -9,7 +10,7 @@ use podlab_session::{Progress, ProgressStore, Session};
 use podlab_test_macros::slow;
 
 use super::{LARGE, SMALL, app, frame, plain};
-use crate::app::{App, Start};
+use crate::app::TerminalApp;
 use crate::capture::picture;
 
 /// A lesson of two steps, each solved by creating a namespace.
@@ -67,10 +68,10 @@ static ROOM: LazyLock<Session> = LazyLock::new(|| {
     session
 });
 
-fn tea() -> App {
+fn tea() -> TerminalApp {
     let mut app = app(Language::English, plain());
     app.attach(ROOM.clone());
-    app.settle();
+    app.follow_session();
     app
 }
 
@@ -102,7 +103,7 @@ fn home_remembers_which_lesson_was_played_last() {
         LessonList::open(lessons.to_vec(), Some(Box::new(store.clone()))).unwrap()
     };
     let seen = |lesson_list: LessonList, keys: &str| {
-        let mut app = App::new(
+        let mut app = TerminalApp::new(
             lesson_list,
             plain(),
             Locale::new(Language::English),
@@ -111,15 +112,15 @@ fn home_remembers_which_lesson_was_played_last() {
         picture::text(&frame(&mut app, keys, SMALL))
     };
     let hello = "▶     ○ Restart policies";
-    assert!(!seen(lesson_list(), "").contains(hello));
-    let back = seen(lesson_list(), "down enter down enter q enter");
+    assert!(!seen(lesson_list(), "3").contains(hello));
+    let back = seen(lesson_list(), "3 down enter down enter ? q down enter enter");
     assert!(back.contains(hello), "{back}");
-    let restarted = seen(lesson_list(), "");
+    let restarted = seen(lesson_list(), "3");
     assert!(restarted.contains(hello), "{restarted}");
     // After it is solved, the next one is selected.
     let mut solved = lesson_list();
     solved.progress.record("hello-pod", 3, true, 0, 60);
-    let next = seen(solved, "");
+    let next = seen(solved, "3");
     assert!(next.contains("▶     ○ Pods with several containers"), "{next}");
 }
 
@@ -131,30 +132,30 @@ fn the_screen_says_what_the_keys_do_that_are_pressed_now() {
         assert!(shown.contains(what), "{keys}: {what} is missing\n{shown}");
     };
     says("", "If you are stuck, type hint.");
-    says(";", "? h hint");
-    says("; 'vi tea.yaml' enter", "shift-up/down scroll text");
+    says("", "? h hint");
+    says("'vi tea.yaml' enter", "shift-up/down scroll text");
     let holds =
-        "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc > > > space";
+        "'create namespace tea' enter enter 'create namespace cake' enter ? , , , esc space";
     says(holds, "? + faster");
 }
 
 #[test]
 fn a_small_screen_names_the_task_and_counts_the_steps() {
-    let shown = seen(";", SMALL);
+    let shown = seen("? ;", SMALL);
     assert!(shown.contains("●○ 1/2") && shown.contains("TASK  there is a room for tea"), "{shown}");
 }
 
 #[slow]
 #[test]
 fn what_was_made_is_offered_again_behind_what_deletes_it() {
-    let shown = seen("; 'create configmap cup' enter 'delete configmap cup' enter", SMALL);
+    let shown = seen("'create configmap cup' enter 'delete configmap cup' enter", SMALL);
     assert!(shown.contains(" kubectl create configmap cup  (right arrow inserts it)"), "{shown}");
 }
 
 #[slow]
 #[test]
 fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
-    let edits = "; 'vi tea.yaml' enter";
+    let edits = "'vi tea.yaml' enter";
     let first = super::seen(edits, SMALL);
     assert!(first.contains("yours to experiment") && first.contains(" NORMAL "), "{first}");
 
@@ -166,12 +167,12 @@ fn a_small_screen_shows_the_story_above_the_editor_and_scrolls_it() {
 #[slow]
 #[test]
 fn yaml_is_written_in_line_and_lines_are_cut_whole() {
-    let writes = "; 'nano new.yaml' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s ctrl-x 'cat new.yaml' enter";
+    let writes = "'nano new.yaml' enter 'env:' enter '- name: A' enter 'value: b' enter backspace backspace 'ports: []' ctrl-s ctrl-x 'cat new.yaml' enter";
     let shown = seen(writes, LARGE);
     for line in ["\n env:", "\n   - name: A", "\n     value: b", "\n ports: []"] {
         assert!(shown.contains(line), "{line} is missing\n{shown}");
     }
-    let cut = seen("; 'nano tea.yaml' enter down ctrl-k ctrl-s ctrl-x 'cat tea.yaml' enter", LARGE);
+    let cut = seen("'nano tea.yaml' enter down ctrl-k ctrl-s ctrl-x 'cat tea.yaml' enter", LARGE);
     assert!(cut.contains("\n env:") && !cut.contains("name: A"), "{cut}");
 }
 
@@ -179,16 +180,16 @@ fn yaml_is_written_in_line_and_lines_are_cut_whole() {
 #[test]
 fn a_command_that_is_longer_than_its_row_is_shown_whole() {
     let long = "get pods --all-namespaces --selector=app=a-very-long-name-of-an-app --output=wide";
-    let shown = seen(&format!("; '{long}'"), SMALL);
+    let shown = seen(&format!("? ; '{long}'"), SMALL);
     assert!(shown.replace("\n ", "").contains(long), "{shown}");
 }
 
 #[test]
 fn whoever_ran_time_to_wait_reads_on_at_the_usual_pace() {
     let mut app = tea();
-    frame(&mut app, "+ + +", SMALL);
+    frame(&mut app, "? + + + esc", SMALL);
     assert_eq!(app.session().unwrap().pace().speed(), 10_000);
-    frame(&mut app, "; 'create namespace tea' enter esc >", SMALL);
+    frame(&mut app, "'create namespace tea' enter esc ? , esc", SMALL);
     assert_eq!(
         (app.session().unwrap().lesson().current(), app.session().unwrap().pace().speed()),
         (1, 1_000)
@@ -198,11 +199,12 @@ fn whoever_ran_time_to_wait_reads_on_at_the_usual_pace() {
 #[slow]
 #[test]
 fn nobody_goes_home_before_the_debrief_was_read() {
-    let solves = "; 'create namespace tea' enter enter ; 'create namespace cake' enter esc + + + + + + space wait:1s";
+    let solves = "'create namespace tea' enter enter 'create namespace cake' enter ? + + + + + + esc space wait:1s enter";
     let mut app = tea();
-    let shown = picture::text(&frame(&mut app, solves, SMALL));
+    frame(&mut app, solves, SMALL);
+    let shown = picture::text(&frame(&mut app, "1 enter", SMALL));
     assert!(shown.contains("read the rest of the summary") && !shown.contains("last"), "{shown}");
-    let shown = picture::text(&frame(&mut app, "enter enter", SMALL));
+    let shown = picture::text(&frame(&mut app, "enter", SMALL));
     assert!(shown.contains("Press enter for the lesson list") && shown.contains("last"), "{shown}");
     frame(&mut app, "enter", SMALL);
     assert!(app.session().is_none());

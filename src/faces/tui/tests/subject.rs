@@ -11,14 +11,14 @@ use podlab_test_macros::slow;
 use super::learner::Learner;
 use super::{LARGE, SMALL, plain};
 use crate::capture::picture::text;
-use crate::matrix::Density;
-use crate::screen::topology::scene::{Scene, Steadiness};
+use crate::memory::{Density, Steadiness};
+use crate::screen::topology::scene::Scene;
 
 pub(super) const LARGE_PANE: Size = Size::new(80, 21);
 const SMALL_PANE: Size = Size::new(51, 12);
 
 fn scene(learner: &Learner, size: Size) -> Scene {
-    let context = learner.app.ui.context(ScreenName::Prompt);
+    let context = learner.app.ui().context(ScreenName::Prompt);
     Scene::new(&context, size, None, &Steadiness::default()).unwrap()
 }
 
@@ -61,7 +61,7 @@ fn the_requests_stay_in_sight_during_the_whole_first_rollout() {
     for _ in 0..20 {
         learner.wait(SimDuration::from_millis(500));
         for size in [LARGE_PANE, SMALL_PANE, Size::new(79, 9)] {
-            assert_drawn(&learner, size, &["customers", "Service shop"], &["ReplicaSet", "svc"]);
+            assert_drawn(&learner, size, &["/s", "Service shop"], &["ReplicaSet", "svc"]);
         }
     }
 }

@@ -28,16 +28,16 @@ pub(super) type Read<'r> = dyn FnMut(&mut Learner, &str, u64) + 'r;
 fn follow_and_read(learner: &mut Learner, read: &mut Read<'_>) -> Vec<String> {
     let mut lines = Vec::new();
     while lines.len() < LINES_MAX
-        && let Some(line) = story_commands::suggested(&learner.app.ui.context(ScreenName::Prompt))
+        && let Some(line) = story_commands::suggested(&learner.app.ui().context(ScreenName::Prompt))
         && !is_refused_file(learner, &line)
     {
         learner.app.on(Event::Paste(line.clone()));
-        let typed_in = learner.app.ui.active.as_ref().unwrap().terminal().unwrap().cursor().line;
+        let typed_in = learner.app.active.as_ref().unwrap().terminal().unwrap().cursor().line;
         let mut was_stopped = false;
         learner.app.on(Event::Key(KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE)));
         for millis in [200, 500, 1_000, 3_000, 0] {
             learner.wait(SimDuration::from_millis(millis));
-            let terminal = learner.app.ui.active.as_ref().unwrap().terminal().unwrap();
+            let terminal = learner.app.active.as_ref().unwrap().terminal().unwrap();
             let keys = match terminal.is_full_screen() {
                 true if terminal.screen().iter().any(|it| it.text().contains("^X Exit")) => {
                     "ctrl-x"
@@ -60,7 +60,7 @@ fn follow_and_read(learner: &mut Learner, read: &mut Read<'_>) -> Vec<String> {
 
 /// Such a command is suggested until its file is mended, which this learner never does.
 fn is_refused_file(learner: &Learner, line: &str) -> bool {
-    let last = learner.app.ui.active.as_ref().unwrap().commands().last();
+    let last = learner.app.active.as_ref().unwrap().commands().last();
     let ending = last.filter(|it| *it.line == *line).and_then(|it| it.ending);
     ending.is_some_and(|it| it.status != Some(0))
         && (line.contains(" -f ") || line.contains(" -k "))
@@ -85,7 +85,7 @@ pub(super) fn dead_end(session: &Session, size: (u16, u16), read: &mut Read<'_>)
     {
         learner.session_mut().perform(podlab_scenario::LessonAction::Hint);
     }
-    learner.app.settle();
+    learner.app.follow_session();
     lines.extend(follow_and_read(&mut learner, read));
 
     let screen = learner.screen();
@@ -179,7 +179,7 @@ fn the_usual_tools_of_a_shell_are_suggested_in_their_order() {
 #[test]
 fn the_lines_within_a_here_document_or_a_loop_are_no_commands_of_their_own() {
     let say = "```sh\ncat > a <<EOF\necho a\n\nkubectl get ns\nEOF\nfor a in 1 2\ndo\necho $a\ndone\nsh a\n```";
-    let commands = story_commands::all(&reading(say, "None.").app.ui.context(ScreenName::Prompt));
+    let commands = story_commands::all(&reading(say, "None.").app.ui().context(ScreenName::Prompt));
     assert_eq!(commands, ["cat > a <<EOF", "for a in 1 2", "sh a"]);
 }
 

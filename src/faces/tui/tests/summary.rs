@@ -1,6 +1,7 @@
 //! Tests of a lesson's ending, and of what has to stay in sight on a small terminal.
 
 use podlab_app::guidance::summary::Debrief;
+use podlab_app::screen_name::ScreenName;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, catalog, load};
 use podlab_test_macros::slow;
@@ -78,10 +79,10 @@ fn the_rest_is_one_key_away_and_so_is_the_dashboard() {
 
     assert!(learner.press("'1' enter").contains("Insufficient cpu"));
     learner.press("'2' enter");
-    assert!(crate::app::dashboard::is_shown(&learner.app.ui));
+    assert!(learner.app.workspace.contains(ScreenName::Lesson));
 
     learner.press("1 wait:3s ctrl-z");
-    assert!(crate::app::dashboard::is_shown(&learner.app.ui), "{}", learner.screen());
+    assert!(learner.app.workspace.contains(ScreenName::Lesson), "{}", learner.screen());
     assert!(learner.session().lesson().is_solved());
 }
 

@@ -93,7 +93,7 @@ fn skipping_stops_at_the_failure_and_its_count_stays_in_sight() {
     let text = catalog::find("health-check").unwrap().unwrap().text.replace("at: 5s", "at: 40s");
     let mut learner = Learner::of(load("late.yaml", &text).unwrap().into(), SMALL);
     learner.press("wait:20s '2' enter wait:8s");
-    assert!(learner.panes().task.contains("replicas=0"), "{}", learner.screen());
+    assert!(learner.panes().status.contains("replicas=0"), "{}", learner.screen());
 
     learner.skip_ahead();
     assert_eq!((begun(learner.session()), learner.session().lesson().current()), (1, 0));
@@ -101,12 +101,12 @@ fn skipping_stops_at_the_failure_and_its_count_stays_in_sight() {
 
     let names_cause = (0..30).any(|_| {
         learner.pass(1);
-        learner.panes().task.contains("deployment/db")
+        learner.panes().status.contains("deployment/db")
     });
     assert!(names_cause, "{}", learner.screen());
 
     learner.skip_ahead();
     let lost = learner.session().cluster().loads()[0].since(learner.session().arrived_at()).lost();
     assert!(lost > 0 && learner.session().lesson().is_behind());
-    assert!(learner.panes().task.contains(&format!("{lost} ")), "{lost}\n{}", learner.screen());
+    assert!(learner.panes().status.contains(&format!("{lost} ")), "{lost}\n{}", learner.screen());
 }

@@ -2,21 +2,21 @@
 
 use std::sync::Arc;
 
+use podlab_app::button::{Key, WebCommand};
 use podlab_app::guidance::story_commands;
 use podlab_app::screen_name::ScreenName;
+use podlab_app::update::computer;
 use podlab_app::web::buttons::way_on;
-use podlab_app::web::command::{Command, Key};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
+use podlab_page::Page;
+use podlab_plain::PlainMode;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::attempt::Attempt;
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{LARGE, app, plain};
-use crate::app::computer::add_files;
-use crate::app::web::Page;
-use crate::plain::PlainMode;
 
 const TEA: &str = r#"
 apiVersion: podlab.dev/v1
@@ -61,7 +61,7 @@ fn sees(learner: &mut Learner, keys: &str, text: &str) {
 fn a_refused_file_gets_no_tick_and_is_suggested_until_it_is_mended() {
     let apply = "kubectl apply -f cup.yaml";
     let state = |learner: &Learner| {
-        let context = learner.app.ui.context(ScreenName::Prompt);
+        let context = learner.app.ui().context(ScreenName::Prompt);
         (story_commands::has_run(&context, apply), story_commands::suggested(&context).unwrap())
     };
     let mut learner = Learner::of(tea(), LARGE);
@@ -101,7 +101,7 @@ fn only_a_deletion_that_the_story_does_not_ask_for_brings_the_offer() {
 
     learner.run("kubectl delete cm pot");
     sees(&mut learner, "'touch later' enter", "You deleted ConfigMap pot.");
-    let button = way_on(&learner.app.ui.context(ScreenName::Prompt), learner.session().lesson());
+    let button = way_on(&learner.app.ui().context(ScreenName::Prompt), learner.session().lesson());
     assert_eq!(button.unwrap().label, "Undo");
 
     assert!(learner.click("You deleted").contains("Type undo last"));
@@ -149,7 +149,7 @@ fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_b
             .map(|it| learner.session().cluster().workstation().has_file(it))
     };
     let drop_file = |learner: &mut Learner, name: &str| {
-        add_files(&mut learner.app, &[(name.to_owned(), Arc::default())].into()).unwrap();
+        computer::add_files(&mut learner.app, &[(name.to_owned(), Arc::default())].into()).unwrap();
         learner.wait(SimDuration::from_secs(1));
     };
     learner.run("touch a");
@@ -164,7 +164,7 @@ fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_b
     learner.run("redo");
     assert_eq!(files(&learner), [true, false, true, true]);
     let mut page = Page::open(&mut learner.app);
-    page.execute(&mut learner.app, Command::Press { key: Key::Redo });
+    page.execute(&mut learner.app, WebCommand::Press { key: Key::Redo });
     page.close(&mut learner.app);
     assert_eq!(files(&learner), [true; 4]);
 
@@ -179,7 +179,7 @@ fn redo_takes_back_each_undo_until_the_next_change_and_a_dropped_file_outlasts_b
 fn undo_all_brings_back_a_lost_goal() {
     let mut learner = Learner::at("ha-masters", LARGE);
     learner.leave_step();
-    sees(&mut learner, "'kubectl scale deployment web --replicas=3' enter wait:2s", "? u undo");
+    sees(&mut learner, "'kubectl scale deployment web --replicas=3' enter wait:2s", "ctrl-z undo");
 
     learner.press("'kubectl create cm later' enter wait:1s 'undo all' enter wait:2s");
     assert!(!learner.session().lesson().is_lost());
@@ -299,9 +299,9 @@ fn kubectl_edit_opens_nano_unless_the_attempt_began_with_vi() {
 
 #[slow]
 #[test]
-fn a_term_after_the_key_of_the_reference_and_a_command_with_a_colon_are_understood() {
+fn a_term_and_a_command_with_a_colon_are_understood() {
     let mut learner = Learner::of(tea(), LARGE);
-    sees(&mut learner, "? / 'secret' enter", "DOCS Secret");
+    sees(&mut learner, "'docs secret' enter", "DOCS Secret");
 
     learner.run("kubectl create cm a");
     learner.press("':restart' enter");

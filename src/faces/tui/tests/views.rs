@@ -5,10 +5,13 @@ use std::sync::LazyLock;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
-use podlab_app::context::Context;
+use podlab_app::command::Command;
+use podlab_app::context::{Context, Medium};
 use podlab_app::locale::Locale;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::load::LoadScreen;
+use podlab_app::screen::open::OpenScreen;
+use podlab_app::screen::trace::TraceScreen;
+use podlab_app::screen_name::Sight;
 use podlab_app::state::active_session::ActiveSession;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::symbols::Glyphs;
@@ -18,11 +21,9 @@ use podlab_session::{ComponentName, Fault, Session};
 use podlab_test_macros::slow;
 
 use super::plain;
-use crate::UiCommand;
 use crate::capture::picture;
-use crate::screen::Screen;
-use crate::screen::load::LoadScreen;
-use crate::screen::trace::TraceScreen;
+use crate::memory::Memory;
+use crate::screen::open::drawing;
 use crate::screen_context::ScreenContext;
 use crate::theme::{Colours, Theme};
 
@@ -55,7 +56,8 @@ fn run(session: &mut Session, line: &str, seconds: u64) {
 
 /// A view on a session, without the app around it.
 struct Bench {
-    screen: Box<dyn Screen>,
+    screen: OpenScreen,
+    memory: Memory,
     active: ActiveSession,
     theme: Theme,
     locale: Locale,
@@ -63,9 +65,10 @@ struct Bench {
 }
 
 impl Bench {
-    fn new(screen: impl Screen + 'static, session: Session) -> Self {
+    fn new(screen: impl Into<OpenScreen>, session: Session) -> Self {
         Self {
-            screen: Box::new(screen),
+            screen: screen.into(),
+            memory: Memory::default(),
             active: ActiveSession::new(session),
             theme: plain(),
             locale: Locale::new(Language::English),
@@ -84,7 +87,7 @@ impl Bench {
         Self::new(TraceScreen::default(), session)
     }
 
-    fn with<T>(&mut self, act: impl FnOnce(&mut dyn Screen, &ScreenContext<'_>) -> T) -> T {
+    fn with<T>(&mut self, act: impl FnOnce(&mut OpenScreen, &ScreenContext<'_>) -> T) -> T {
         self.active.refresh();
         let context = ScreenContext {
             app: Context {
@@ -94,16 +97,29 @@ impl Bench {
                 active: Some(&self.active),
                 class: None,
                 front: self.screen.name(),
+                sight: Sight::default(),
+                rows: 20,
+                medium: Medium::Terminal,
             },
             theme: self.theme,
             body: Rect::default(),
             is_front: true,
+            memory: &self.memory,
         };
-        act(&mut *self.screen, &context)
+        act(&mut self.screen, &context)
     }
 
-    fn press(&mut self, action: &Action, times: usize) -> Vec<UiCommand> {
-        let each = (0..times).map(|_| self.with(|screen, context| screen.update(action, context)));
+    fn press(&mut self, command: &Command, times: usize) -> Vec<Command> {
+        let each = (0..times).map(|_| {
+            self.with(|screen, context| {
+                let translated = drawing(screen)
+                    .translate(command, context)
+                    .unwrap_or_else(|| vec![command.clone()]);
+                Vec::from_iter(
+                    translated.iter().flat_map(|command| screen.update(command, context)),
+                )
+            })
+        });
         each.flatten().collect()
     }
 
@@ -112,7 +128,7 @@ impl Bench {
         let area = Rect::new(3, 2, width, height);
         let mut whole = Buffer::empty(Rect::new(0, 0, width + 6, height + 4));
         self.with(|screen, context| {
-            screen.paint(context, area, &mut whole, &mut crate::hit::HitAreas::default())
+            drawing(screen).paint(context, area, &mut whole, &mut crate::hit::HitAreas::default())
         });
 
         let mut inside = Buffer::empty(Rect::new(0, 0, width, height));
@@ -155,7 +171,7 @@ fn both_views_stay_as_they_were_seen() {
 fn both_views_draw_in_ascii_in_chinese_and_at_any_size() {
     for mut bench in [Bench::requests(ROLLOUTS.clone()), scaled()] {
         bench.theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
-        for action in [Action::Top, Action::Wide, Action::Left, Action::Right] {
+        for action in [Command::Top, Command::Wide, Command::Left, Command::Right] {
             let shown = bench.seen(LARGE) + &bench.seen(SMALL);
             assert!(shown.is_ascii(), "{shown}");
             bench.press(&action, 1);
@@ -207,11 +223,11 @@ fn an_action_costs_the_requests_that_were_in_flight() {
 fn the_arrows_read_one_second_after_another() {
     let mut bench = Bench::requests(ROLLOUTS.clone());
     bench.seen(LARGE);
-    bench.press(&Action::Left, 200);
+    bench.press(&Command::Left, 200);
     bench.shows(LARGE, &["0:00  20 answered  0 failed"]);
-    bench.press(&Action::Right, 3);
+    bench.press(&Command::Right, 3);
     bench.shows(LARGE, &["0:03  20 answered"]);
-    bench.press(&Action::Right, 200);
+    bench.press(&Command::Right, 200);
     bench.shows(LARGE, &["Failed: "]);
 }
 
@@ -256,7 +272,7 @@ fn up_and_down_choose_among_the_clients() {
 
     let mut bench = Bench::requests(session);
     bench.shows(SMALL, &[&format!("▸ {}", names[0]), &names[1], &names[2]]);
-    bench.press(&Action::Down, 2);
+    bench.press(&Command::Down, 2);
     bench.shows(LOW, &[&format!("▸ 3/3 {}", names[2])]);
 }
 
@@ -367,7 +383,7 @@ fn a_refusal_is_shown_with_its_reason() {
 
     let lines = ["create quota q --hard=pods=2", "scale deployment shop --replicas=3"];
     let mut bench = Bench::messages(&lines, 3);
-    bench.press(&Action::Bottom, 1);
+    bench.press(&Command::Bottom, 1);
     bench.shows(LARGE, &["FailedCreate ×", "exceeded quota"]);
 }
 
@@ -376,26 +392,22 @@ fn the_keys_step_through_messages_and_commands() {
     let mut bench =
         Bench::messages(&["scale deployment shop --replicas=3", "run a --image=nginx"], 4);
     bench.shows(LARGE, &["kubectl run a"]);
-    bench.press(&Action::Left, 1);
-    bench.press(&Action::Down, 5);
+    bench.press(&Command::Left, 1);
+    bench.press(&Command::Down, 5);
     let folded = bench.shows(LARGE, &["kubectl scale", "The controller manager creates Pod shop-"]);
     assert!(!folded.contains("status"), "{folded}");
 
-    for (action, name) in [(Action::Why, ScreenName::Why), (Action::Describe, ScreenName::Text)] {
-        let commands = bench.press(&action, 1);
-        let opened = match &commands[..] {
-            [UiCommand::Why(_)] => ScreenName::Why,
-            [UiCommand::Open(screen)] => screen.name(),
-            _ => panic!("nothing is opened"),
-        };
-        assert_eq!(opened, name);
-    }
+    assert!(matches!(
+        bench.press(&Command::Why, 1)[..],
+        [Command::Explain(_) | Command::OnObject(..)]
+    ));
+    assert!(matches!(bench.press(&Command::Describe, 1)[..], [Command::OnObject(..)]));
 
-    bench.press(&Action::Enter, 1);
+    bench.press(&Command::Enter, 1);
     bench.shows(LARGE, &["Deployment status", "The controller manager creates Pod shop-"]);
 
     // Back at the latest command, it follows the next one.
-    bench.press(&Action::Right, 1);
+    bench.press(&Command::Right, 1);
     run(&mut bench.active.session, "delete pod a", 1);
     bench.shows(LARGE, &["kubectl delete pod a"]);
 }
@@ -413,6 +425,6 @@ fn a_command_goes_on_when_the_components_are_started_again() {
 
     let mut bench = Bench::new(TraceScreen::default(), session);
     bench.shows(LARGE, &["start component kube-scheduler", "bind Pod to a node"]);
-    bench.press(&Action::Left, 2);
+    bench.press(&Command::Left, 2);
     bench.shows(LARGE, &["kubectl apply", "create Deployment news", "starts the container"]);
 }

@@ -4,17 +4,18 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::state::lesson_list::LessonList;
+use podlab_page::{Occasion, Page};
 use podlab_scenario::{Language, Scenario, catalog, load};
 use podlab_test_macros::slow;
 
 use super::{app, plain};
-use crate::app::App;
-use crate::app::web::{Occasion, Page};
+use crate::TerminalApp;
 use crate::event::Event;
 
 struct Visitor {
-    app: App,
+    app: TerminalApp,
     page: Page,
     /// All parts, as the page has them after the changes so far.
     parts: Value,
@@ -27,7 +28,7 @@ impl Visitor {
 
     fn of(scenario: Arc<Scenario>) -> Self {
         let mut app = app(Language::English, plain());
-        app.ui.lesson_list = LessonList::open(catalog::all().unwrap(), None).unwrap();
+        app.lesson_list = LessonList::open(catalog::all().unwrap(), None).unwrap();
         app.open(scenario).unwrap();
         let page = Page::open(&mut app);
         let mut visitor = Self { app, page, parts: json!({}) };
@@ -90,7 +91,7 @@ fn story_of(markdown: &str) -> Value {
 }
 
 /// What is wrong with the page that shows the app as it is now.
-pub(super) fn flaws(app: &mut App) -> Vec<String> {
+pub(super) fn flaws(app: &mut TerminalApp) -> Vec<String> {
     let mut page = Page::open(app);
     let parts = json!(page.update(app, Occasion::Other));
     page.close(app);
@@ -201,7 +202,7 @@ fn ctrl_c_also_drops_the_commands_that_wait() {
     visitor.run("sleep 60");
     visitor.run("kubectl run late --image=nginx");
 
-    visitor.app.ui.active.as_mut().unwrap().session.type_keys(0, vec![0x03]);
+    visitor.app.active.as_mut().unwrap().session.type_keys(0, vec![0x03]);
     visitor.wait(3);
 
     assert!(!visitor.parts.to_string().contains("run late"));
@@ -322,4 +323,90 @@ fn a_click_injects_nothing_after_a_search_has_hidden_its_failure() {
     visitor.send(&clicks_on_failures(&visitor)[0]);
     visitor.wait(1);
     assert_eq!(each(&visitor.parts["story"], "row", "look"), ["begun"]);
+}
+
+#[slow]
+#[test]
+fn the_repair_is_that_of_the_problem_that_was_clicked() {
+    let mut visitor = Visitor::at("lab");
+    for failure in ["pending", "wrong-port"] {
+        visitor.run(&format!("fault {failure}"));
+        visitor.wait(10);
+    }
+    let problems = visitor.parts["side"]["view"]["outcome"]["problems"].as_array().unwrap();
+    let pending =
+        problems.iter().find(|it| it["sentence"].to_string().contains("Pending")).unwrap();
+    visitor.send(&json!({"do": "choose", "key": pending["card"].clone()}));
+    visitor.send(&json!({"do": "repair"}));
+    visitor.wait(10);
+
+    let broken = visitor.app.active.as_ref().unwrap().view().lab.live.broken();
+    assert_eq!(Vec::from_iter(broken.map(|plan| plan.failure.name.to_string())), ["wrong-port"]);
+}
+
+#[slow]
+#[test]
+fn a_mistake_that_is_corrected_in_the_editor_is_no_longer_shown() {
+    let mut visitor = Visitor::at("pod-shutdown");
+    let text = catalog::text_of("pod-shutdown").unwrap();
+    let edit = |action: Value| json!({"do": "editor", "action": action});
+
+    visitor.send(&edit(json!({"kind": "open"})));
+    let wrong = text.replacen("replicas:", "replcas:", 1);
+    visitor.send(&edit(json!({"kind": "run", "file": "experiment.yaml", "text": wrong})));
+    assert!(visitor.parts["side"].to_string().contains("replcas"), "{}", visitor.parts["side"]);
+
+    visitor.send(&edit(json!({"kind": "save", "file": "experiment.yaml", "text": text})));
+    visitor.send(&edit(json!({"kind": "close"})));
+    assert!(!visitor.parts.to_string().contains("replcas"), "{}", visitor.parts);
+}
+
+#[slow]
+#[test]
+fn enter_leads_through_a_narrated_scenario_to_its_results() {
+    let mut visitor = Visitor::at("pod-shutdown");
+    let has_results = |visitor: &Visitor| visitor.parts["side"]["title"] == "Results";
+    for _ in 0..120 {
+        if visitor.parts["story"].to_string().contains("show the solution") {
+            visitor.click("show the solution");
+        }
+        visitor.page.press(&mut visitor.app, &KeyEvent::new(KeyCode::Enter, KeyModifiers::NONE));
+        visitor.wait(1);
+        if has_results(&visitor) {
+            break;
+        }
+    }
+    assert!(has_results(&visitor), "{}", visitor.parts["story"]);
+    assert!(visitor.parts["side"].to_string().contains("Lesson: "), "{}", visitor.parts["side"]);
+}
+
+#[slow]
+#[test]
+fn close_closes_the_view_also_if_a_failure_has_begun_since_it_was_opened() {
+    let mut visitor = Visitor::at("sandbox");
+    visitor.send(&json!({"do": "view", "word": "etcd"}));
+    visitor.run("fault pending");
+    visitor.wait(2);
+
+    visitor.click("Close");
+    assert_eq!(visitor.parts["side"]["view"]["kind"], "picture");
+    assert_eq!(each(&visitor.parts["story"], "row", "look"), ["begun"]);
+}
+
+#[slow]
+#[test]
+fn the_page_has_the_tabs_of_the_terminal_and_each_as_data() {
+    for (name, expected) in [
+        ("lab", ["Cluster", "Timeline", "Fixes", "Events"]),
+        ("pod-shutdown", ["Cluster", "Timeline", "Results", "Source"]),
+    ] {
+        let mut visitor = Visitor::at(name);
+        let tabs = visitor.parts["header"]["tabs"].as_array().unwrap().clone();
+        assert_eq!(Vec::from_iter(tabs.iter().map(|tab| &tab["label"])), expected);
+        for tab in tabs {
+            visitor.send(&tab["command"]);
+            assert_ne!(visitor.parts["side"]["view"]["kind"], "cells", "{tab}");
+            assert_eq!(visitor.parts["side"]["close"], Value::Null, "{tab}");
+        }
+    }
 }

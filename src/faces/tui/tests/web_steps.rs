@@ -8,11 +8,11 @@ use std::process::{Command, Stdio};
 use serde_json::{Value, json};
 
 use podlab_app::symbols::Glyphs;
+use podlab_page::{Occasion, Page};
 use podlab_scenario::Language;
 use podlab_scenario::course::Course;
 
 use super::learner::Learner;
-use crate::app::web::{Occasion, Page};
 
 #[derive(Default, serde::Serialize)]
 pub(super) struct Screens {
@@ -61,7 +61,7 @@ fn screen(learner: &mut Learner) -> Option<Value> {
 
     let app = &mut learner.app;
     app.set_language(Language::English);
-    app.ui.theme.glyphs = Glyphs::Unicode;
+    app.set_glyphs(Glyphs::Unicode);
     let mut page = Page::open(app);
     let changes = page.update(app, Occasion::Other);
     page.close(app);

@@ -1,25 +1,27 @@
 //! The screen of *why*: its parts, its links, and its trials.
 
 use insta::assert_snapshot;
+
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, teaching};
 use podlab_test_macros::slow;
 
 use super::learner::Learner;
 use super::{app, frame, plain};
-use crate::app::App;
+use crate::TerminalApp;
 use crate::capture::picture;
 use crate::event::Event;
 
-/// The lesson `pending-cpu`, paused, with *why* open on the Deployment.
-fn asked(language: Language) -> App {
+/// The lesson `pending-cpu`, paused after its question, with *why* open on the Deployment.
+fn asked(language: Language) -> TerminalApp {
     let mut app = app(language, plain());
     app.open(podlab_scenario::catalog::find("pending-cpu").unwrap().unwrap()).unwrap();
-    screen(&mut app, "space : 'deploy' enter down w");
+    app.session_mut().unwrap().perform(podlab_scenario::LessonAction::Answer(0));
+    screen(&mut app, "space ? ':deploy' enter down w");
     app
 }
 
-fn screen(app: &mut App, keys: &str) -> String {
+fn screen(app: &mut TerminalApp, keys: &str) -> String {
     picture::text(&frame(app, keys, (120, 50)))
 }
 
@@ -42,14 +44,14 @@ fn a_remedy_is_tried_between_frames_while_time_stands_still() {
 #[test]
 fn a_link_opens_by_key_or_click_and_a_command_goes_to_the_prompt() {
     let mut app = asked(Language::English);
-    assert!(screen(&mut app, "tab enter").contains("WHY pod/web-"));
-    assert!(screen(&mut app, "esc y").contains("kind: Pod"));
+    assert!(screen(&mut app, "1 tab enter").contains("WHY pod/web-"));
+    assert!(screen(&mut app, "esc ? y").contains("kind: Pod"));
 
     let row = screen(&mut app, "esc").lines().position(|line| line.contains("▶ pod/web-"));
     app.on(Event::Click { column: 10, row: row.unwrap() as u16 });
     assert!(screen(&mut app, "").contains("WHY pod/web-"));
 
-    let prompt = screen(&mut app, "esc tab enter wait:1s");
+    let prompt = screen(&mut app, "esc 2 tab enter wait:1s");
     assert!(prompt.contains("$ kubectl set resources deployment/web"), "{prompt}");
     assert!(!prompt.contains("requirements updated"), "{prompt}");
 }
@@ -100,7 +102,7 @@ fn a_note_follows_a_refused_manifest_and_why_repeats_it_for_nothing() {
 
     let screen = learner.press("esc");
     assert!(!screen.contains("WHY") && !screen.contains("PRESS A KEY"), "{screen}");
-    assert_has(&learner.press("esc"), "? for shortcuts");
+    assert_has(&learner.press("esc"), "esc shell");
 }
 
 #[slow]
@@ -184,4 +186,16 @@ fn why_knows_of_a_hook_that_has_failed() {
 
     learner.run("why deploy/site");
     assert_has(&learner.screen(), "did not shut down as its manifest");
+}
+
+#[test]
+fn while_a_question_is_open_why_tells_only_the_symptom() {
+    let mut learner = Learner::at("pending-cpu", (120, 36));
+    assert!(learner.session().lesson().shown_question().is_some());
+    for _ in 0..2 {
+        learner.run("why");
+        let screen = learner.screen();
+        assert!(screen.contains("Answer the question first"), "{screen}");
+        assert!(!screen.contains("set resources"), "{screen}");
+    }
 }

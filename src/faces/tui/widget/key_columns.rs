@@ -4,8 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::Line;
 
-use podlab_app::guidance::keys::{Group, Key};
-use podlab_app::keymap::Danger;
+use podlab_app::keys::offer::{Group, Key};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 
@@ -30,11 +29,11 @@ impl Column {
         let names = keys.iter().map(|key| text::width(&key.name)).max().unwrap_or(0);
         let mut rows = vec![(text::line(title, context.theme.strong()), None)];
         for key in keys {
-            let ink = if key.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
+            let ink = if key.is_risky() { Meaning::Warning } else { Meaning::Text };
             let name = (text::fit(&key.name, names + 1, ""), Meaning::Key);
             rows.push((
                 context.spans(vec![name, (context.text(key.hint), ink)]),
-                key.target.clone(),
+                key.command.clone().map(Target::Key),
             ));
         }
 
@@ -72,10 +71,17 @@ pub(crate) fn paint(
 ) -> u16 {
     let mut columns = columns(context, groups, area.height.into());
     let used = |columns: &[Column]| columns.iter().map(|column| column.width).sum::<usize>();
-    while used(&columns) + GAP_MIN * columns.len().saturating_sub(1) > area.width.into()
+    let is_wider = |columns: &[Column], gap: usize| {
+        used(columns) + gap * columns.len().saturating_sub(1) > area.width.into()
+    };
+    while is_wider(&columns, GAP_MIN)
         && let Some(last) = columns.iter().rposition(|column| column.is_overflow)
     {
         columns.remove(last);
+    }
+    // A column that would be cut is left out.
+    while columns.len() > 1 && is_wider(&columns, 1) {
+        columns.pop();
     }
 
     let spare = usize::from(area.width).saturating_sub(used(&columns));

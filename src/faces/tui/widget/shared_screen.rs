@@ -9,7 +9,7 @@ use podlab_classroom::protocol::{SharedScreen, StyledText};
 use super::text;
 
 /// What every seat has room for: 80×24 without the bar of the class.
-pub(crate) const AREA: Rect = Rect::new(0, 0, 80, 23);
+pub const AREA: Rect = Rect::new(0, 0, 80, 23);
 
 pub(crate) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
     (area.y..area.bottom()).map(|y| capture_row(area, y, buffer)).collect()
@@ -50,7 +50,7 @@ fn capture_row(area: Rect, y: u16, buffer: &Buffer) -> Vec<StyledText> {
     pieces
 }
 
-pub(crate) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
+pub fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
     let lines: Vec<_> =
         screen.iter().map(|row| text::spans(row.iter().map(styled).collect())).collect();
     text::put_lines(buffer, area, &lines);
@@ -62,12 +62,4 @@ fn styled(StyledText(text, foreground, background, modifier): &StyledText) -> (S
         .fg(foreground.parse().unwrap_or(Color::Reset))
         .bg(background.parse().unwrap_or(Color::Reset));
     (text.clone(), style.add_modifier(Modifier::from_bits_truncate(*modifier)))
-}
-
-pub(crate) fn plain_text(screen: &SharedScreen) -> String {
-    screen.iter().map(|row| plain_row(row)).collect::<Vec<_>>().join("\n")
-}
-
-fn plain_row(row: &[StyledText]) -> String {
-    row.iter().map(|StyledText(text, ..)| text.replace(char::is_control, " ")).collect()
 }

@@ -10,22 +10,11 @@ const ASCII: [&str; 8] = [".", ".", ":", ":", "+", "+", "#", "#"];
 /// One character per value; `most` is a full block.
 #[must_use]
 pub(crate) fn bars(theme: Theme, values: &[u64], most: u64) -> Vec<&'static str> {
-    row(theme, values, most, 1, 0)
-}
-
-/// A sparkline of several rows, the top one first.
-#[must_use]
-pub(crate) fn bar_rows(theme: Theme, values: &[u64], most: u64, rows: u64) -> Vec<String> {
-    (0..rows).rev().map(|number| row(theme, values, most, rows, number).concat()).collect()
-}
-
-/// One row of several, counted from the bottom.
-fn row(theme: Theme, values: &[u64], most: u64, rows: u64, number: u64) -> Vec<&'static str> {
     let bars = if theme.glyphs == Glyphs::Ascii { ASCII } else { BARS };
     let symbols = values.iter().map(|value| {
         // Rounded up, so that only zero is blank.
-        let height = if most == 0 { 0 } else { (value.min(&most) * 8 * rows).div_ceil(most) };
-        match height.saturating_sub(8 * number).min(8) as usize {
+        let height = if most == 0 { 0 } else { (value.min(&most) * 8).div_ceil(most) };
+        match height as usize {
             0 => " ",
             eighths => bars[eighths - 1],
         }
@@ -42,6 +31,5 @@ mod tests {
     fn the_highest_value_is_a_full_block_and_nothing_is_blank() {
         let theme = Theme { colours: Colours::None, glyphs: Glyphs::Unicode };
         assert_eq!(bars(theme, &[0, 1, 4, 8], 8), [" ", "▁", "▄", "█"]);
-        assert_eq!(bar_rows(theme, &[0, 1, 4, 8], 8, 2), ["   █", " ▂██"]);
     }
 }

@@ -118,6 +118,6 @@ pub(crate) fn paint(
     text::put_lines(buffer, below, &rows.into_iter().map(text::spans).collect::<Vec<_>>());
 
     if let Next::Advice(_, _, Some(action)) = task.next {
-        hits.add(below, Target::ForStory(action));
+        hits.add(below, Target::Key(action));
     }
 }

@@ -4,8 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Style;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::locale::minutes_and_seconds;
+use podlab_app::state::time_command::TimeCommand;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 use podlab_engine::{SimDuration, SimTime};
@@ -38,12 +39,7 @@ pub(crate) fn paint(
     for (words, style, action) in parts {
         text::put_at(buffer, area, (x, 0), &words, style);
         if let Some(action) = action {
-            hits.add_text(
-                area,
-                Position::new(x, 0),
-                text::width(&words),
-                Target::AppButton(action),
-            );
+            hits.add_text(area, Position::new(x, 0), text::width(&words), Target::Key(action));
         }
         x += text::width(&words) as u16;
     }
@@ -60,7 +56,7 @@ pub(crate) fn least_width(context: &ScreenContext<'_>) -> usize {
 }
 
 /// The branch of a fork, the state and the clock, and the speed; each with what a click does.
-fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
+fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Command>)> {
     let Some(active) = context.active else { return Vec::new() };
     let session = &active.session;
     let mut parts = Vec::new();
@@ -68,7 +64,7 @@ fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
     if active.other.is_some() {
         let name = if active.is_fork { "B" } else { "A" };
         let branch = format!(" {} {name} ", context.text("time-future"));
-        parts.push((branch, context.style(Meaning::Key), Some(Action::Fork)));
+        parts.push((branch, context.style(Meaning::Key), Some(Command::Time(TimeCommand::Fork))));
     }
 
     // A followed session is paused here, but shows another client's present.
@@ -80,12 +76,20 @@ fn parts(context: &ScreenContext<'_>) -> Vec<(String, Style, Option<Action>)> {
         state(context, session)
     };
     let word = if active.is_running() { String::new() } else { context.text(word) + " " };
-    parts.push((format!(" {symbol} {word}"), context.style(meaning), Some(Action::TogglePause)));
+    parts.push((
+        format!(" {symbol} {word}"),
+        context.style(meaning),
+        Some(Command::Time(TimeCommand::TogglePause)),
+    ));
 
     let clock = minutes_and_seconds(session.now().since(session.arrived_at()));
-    parts.push((format!("{clock} "), context.theme.strong(), Some(Action::TogglePause)));
+    parts.push((
+        format!("{clock} "),
+        context.theme.strong(),
+        Some(Command::Time(TimeCommand::TogglePause)),
+    ));
     let speed = format!("{} ", speed(context, session));
-    parts.push((speed, context.style(Meaning::Muted), Some(Action::Speeds)));
+    parts.push((speed, context.style(Meaning::Muted), Some(Command::Speeds)));
     parts
 }
 

@@ -5,6 +5,7 @@ use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
+use podlab_app::context::Context;
 use podlab_app::guidance::assessment;
 use podlab_app::guidance::progress::Progress;
 use podlab_app::state::access;
@@ -142,15 +143,15 @@ fn progress(context: &ScreenContext<'_>, session: &Session) -> [Line<'static>; 2
 }
 
 /// The user and the namespace that commands apply to, unless they are the usual ones.
-pub(crate) struct Badges {
-    pub(crate) user: Option<String>,
-    pub(crate) namespace: Option<String>,
+pub struct Badges {
+    pub user: Option<String>,
+    pub namespace: Option<String>,
 }
 
 impl Badges {
-    pub(crate) fn of(context: &ScreenContext<'_>, session: &Session) -> Self {
+    pub fn of(context: &Context<'_>, session: &Session) -> Self {
         let cluster = session.cluster();
-        let short = |name: &str| text::cut(name, NAME_MAX, context.theme.ellipsis());
+        let short = |name: &str| text::cut(name, NAME_MAX, context.symbols.ellipsis());
         let user = access::acting_as(cluster).map(|user| {
             let user = short(user.trim_start_matches("system:serviceaccount:"));
             context.sentence("users-badge", &[("user", &user)])

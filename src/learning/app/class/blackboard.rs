@@ -1,14 +1,13 @@
 //! The blackboard of a class: as lines for a terminal and the plain mode, and as data for a page.
 
+use podlab_engine::SimDuration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use podlab_engine::SimDuration;
-
 use super::ClassLink;
 use crate::locale::{Locale, minutes_and_seconds};
+use crate::remark::Remark;
 use crate::symbols::Meaning;
-use crate::web::content::Remark;
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Blackboard {

@@ -1,13 +1,24 @@
 //! What a seat answers to a failure of the teacher, from the account that its lab keeps.
 
 use podlab_classroom::answers::{Cost, Effect, Hindrance, Recovery};
-use podlab_engine::SimTime;
-use podlab_lab::{Account, Ending, HarmKind, LiveRun, Standing, whole_seconds};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::{Account, Ending, HarmKind, Item, LiveRun, Standing, whole_seconds};
+
+/// The commands of a failure without a setup take less than this.
+pub(crate) const START_TIME: SimDuration = SimDuration::from_secs(1);
+
+fn item_of(live: &LiveRun, at: SimTime) -> Option<&Item> {
+    live.actions().rfind(|item| item.step().is_some_and(|step| step.at == at))
+}
+
+/// Whether the order of the instant `at` has yet to take effect, so that the next has to wait.
+pub(crate) fn is_starting(live: &LiveRun, at: SimTime, now: SimTime) -> bool {
+    (at..at + START_TIME).contains(&now) || item_of(live, at).is_some_and(Item::is_preparing)
+}
 
 /// What has become of the order of the instant `at`, whose effect was last `known`.
 pub(super) fn follow(live: &LiveRun, at: SimTime, known: Effect) -> Effect {
-    let item = live.actions().rfind(|item| item.step().is_some_and(|step| step.at == at));
-    match (known, item) {
+    match (known, item_of(live, at)) {
         (Effect::Repairing | Effect::Preparing | Effect::Happened(_), Some(item))
             if item.refusal.is_some() || item.error().is_some() =>
         {

@@ -2,13 +2,11 @@
 //! menu on `ctrl-o`; their screens are in `screen::class`.
 
 pub mod blackboard;
-pub mod catch_up;
 pub mod demonstrations;
-pub mod desk;
-mod measurement;
+pub(crate) mod measurement;
 pub mod programme;
-pub mod room_answers;
 pub mod seat;
+pub mod shared_screen;
 pub mod situation;
 pub mod teacher;
 
@@ -17,6 +15,7 @@ use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::blackboard::{BlackboardCopy, HasBlackboard};
 use podlab_classroom::connection::Problem;
 use podlab_classroom::countdown::Countdown;
+use podlab_classroom::failures;
 use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::seat_client::SeatClient;
 use podlab_classroom::standing::Standing;
@@ -24,7 +23,8 @@ use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_session::Session;
 
-use crate::action::Action;
+use crate::command::Command;
+use crate::command::class::ClassCommand;
 use crate::locale::Locale;
 use crate::state::active_session::ActiveSession;
 use crate::state::terminals::Terminals;
@@ -143,8 +143,16 @@ impl ClassLink {
                 let last = active.screens().filter_map(|screen| screen.commands().back());
                 let command = last.max_by_key(|it| it.started_at).map_or("", |it| &*it.line);
                 let follow = |at, known| measurement::follow(&active.view().lab.live, at, known);
-                let answer =
-                    seat.client.attempt.as_mut().and_then(|it| answers::updated(it, follow));
+                let answer = seat.client.attempt.as_mut().and_then(|attempt| {
+                    let (live, now) = (&active.view().lab.live, active.session.present());
+                    let is_starting = |at| measurement::is_starting(live, at, now);
+                    let is_stopped = active.session.pace().is_paused()
+                        && answers::started_at(attempt).is_some_and(is_starting);
+                    if is_stopped || failures::pending(attempt).next().is_some() {
+                        return Some(answers::still_to_come(attempt));
+                    }
+                    answers::updated(attempt, follow)
+                });
                 let now = Standing::of(active.session.present_lesson(), command, answer);
                 if seat.client.report_standing(now) {
                     self.unsent_micros = self.unsent_micros.max(CLOCK_MICROS - STANDING_MICROS);
@@ -160,12 +168,16 @@ impl ClassLink {
     /// Whether an action would reach the list of seats while a line that asks to wait is in its
     /// place. A teacher who types `k get no` for a seat that is still opening must not send the next
     /// lesson with its `n`. Only the way out stays open.
-    pub fn is_for_hidden_list(&self, action: &Action) -> bool {
+    pub fn is_for_hidden_list(&self, command: &Command) -> bool {
+        let is_way_out = matches!(
+            command,
+            Command::Interrupt | Command::ConfirmQuit | Command::Class(ClassCommand::Menu)
+        );
         match self.teacher() {
-            _ if *action == Action::Interrupt => false,
+            _ if is_way_out => false,
             Some(teacher) if teacher.shows_list() => false,
-            Some(teacher) if teacher.watched().is_some() => *action != Action::Back,
-            _ => *action != Action::Quit,
+            Some(teacher) if teacher.watched().is_some() => *command != Command::Back,
+            _ => *command != Command::AskToLeave,
         }
     }
 

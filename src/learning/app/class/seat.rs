@@ -8,8 +8,8 @@ use podlab_engine::SimDuration;
 use podlab_session::Session;
 use podlab_session::attempt::TypingAlong;
 
-use crate::guidance::assessment;
 use crate::locale::Locale;
+use crate::secrets;
 use crate::symbols::Meaning;
 
 /// Keeps the text of a saved seat on the device; an error is a message for the user.
@@ -59,7 +59,7 @@ impl Seat {
     /// At its own pace, but not while the clock of an assessment runs.
     pub fn may_choose_lesson(&self, session: Option<&Session>) -> bool {
         self.is_at_own_pace()
-            && session.is_some_and(|session| assessment::running(session).is_none())
+            && session.is_some_and(|session| secrets::running_assessment(session).is_none())
     }
 
     /// Only at its own pace does a seat know the programme.

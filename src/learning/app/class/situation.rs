@@ -10,8 +10,8 @@ use podlab_scenario::{Scenario, board, notes};
 
 use super::teacher::Teacher;
 use crate::locale::{Locale, minutes_and_seconds};
+use crate::remark::Remark;
 use crate::symbols::Meaning;
-use crate::web::content::Remark;
 
 pub struct Situation<'t> {
     teacher: &'t Teacher,
@@ -25,7 +25,7 @@ pub struct Situation<'t> {
 
 /// Seats with the same one are held up by the same thing.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Place {
+pub(crate) struct Place {
     pub step: usize,
     obstacle: Option<Obstacle>,
 }
@@ -64,7 +64,7 @@ impl<'t> Situation<'t> {
     }
 
     /// `None` at the end of a lesson, and in an assessment, whose tasks have no order.
-    pub(super) fn place(&self) -> Option<Place> {
+    pub(crate) fn place(&self) -> Option<Place> {
         let spec = self.lesson?.spec();
         let step = self.standing.map_or(self.seat.steps_done, |it| it.step);
         let has_step =
@@ -88,11 +88,16 @@ impl<'t> Situation<'t> {
     }
 
     /// Whether the participant has answered the question of this step.
-    pub(super) fn has_answered(&self, step: usize) -> bool {
+    pub(crate) fn has_answered(&self, step: usize) -> bool {
         self.place().is_none_or(|place| {
             place.step > step
                 || place.step == step && place.obstacle.is_some_and(|it| it != Obstacle::Question)
         })
+    }
+
+    /// Whether the participant has nothing to answer or to solve in this step.
+    pub(crate) fn is_reading(&self) -> bool {
+        self.standing.is_some_and(|standing| standing.obstacle == Obstacle::Reading)
     }
 
     /// The trainer's notes on the step, in Markdown.
@@ -138,7 +143,7 @@ impl<'t> Situation<'t> {
     }
 
     /// The title of the step's goal.
-    pub(super) fn task(&self, locale: &Locale) -> Option<String> {
+    pub(crate) fn task(&self, locale: &Locale) -> Option<String> {
         let goal = self.lesson?.spec().steps[self.place()?.step].goal.as_ref()?;
         Some(locale.read(&goal.title).replace('`', ""))
     }

@@ -202,6 +202,36 @@ impl Teacher {
         self.client.send();
     }
 
+    /// The index of the lesson of the seats that orders go to.
+    pub(crate) fn present_lesson(&self) -> usize {
+        self.first_target().map_or(self.client.class.lesson, |seat| seat.lesson)
+    }
+
+    /// That lesson, if it has questions and is no exam.
+    pub(crate) fn lesson_with_questions(&self) -> Option<(usize, &podlab_scenario::Scenario)> {
+        let index = self.present_lesson();
+        let lesson = self.client.lessons.get(index)?;
+        let has_questions = lesson.spec().steps.iter().any(|step| step.predict.is_some());
+        (has_questions && lesson.spec().assessment.is_none()).then_some((index, &**lesson))
+    }
+
+    /// The step that half of the seats in this lesson have come to, from 0.
+    pub(crate) fn median_step(&self, lesson: usize) -> Option<usize> {
+        let seats = self.client.seats.iter().filter(|(_, seat)| seat.lesson == lesson);
+        let mut steps = Vec::from_iter(seats.map(|(id, _)| self.step_at(*id)));
+        steps.stable_sort();
+        steps.get(steps.len() / 2).copied()
+    }
+
+    /// How far a seat is. A step of a timeline is not over until its result has been seen.
+    pub(crate) fn step_at(&self, id: SeatId) -> usize {
+        let seat = &self.client.seats[&id];
+        let lesson = self.client.lessons.get(seat.lesson);
+        let is_timed = lesson.is_some_and(|lesson| lesson.spec().is_narrated());
+        let standing = self.client.standing_at(id).filter(|_| is_timed && !seat.is_finished);
+        standing.map_or(seat.steps_done, |standing| standing.step)
+    }
+
     /// While the presented step has an open question: how many participants have answered it.
     pub(super) fn votes(&self, locale: &Locale, session: &Session) -> Option<String> {
         let lesson = session.lesson();

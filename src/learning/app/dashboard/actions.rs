@@ -5,13 +5,13 @@ use std::sync::Arc;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::{self, Need, Plan, Purpose, Script, Survey};
 
-use super::repair;
-use super::scene::{Role, Scene};
-use crate::lab::state::LabCommand;
-use crate::lab::words;
-
 pub(crate) use super::scaling::scale_choices;
 pub use super::scaling::{scale, scale_label};
+use super::scene::{Role, Scene};
+use super::{cache, repair};
+use crate::outcome::words;
+use crate::shared::Shared;
+use crate::state::lab::LabCommand;
 
 /// In a larger cluster, an action is checked only when the user chooses it.
 pub(crate) const CHECKED_PODS_MAX: usize = 300;
@@ -86,7 +86,7 @@ fn table(role: Role) -> &'static [Slot] {
 #[must_use]
 pub fn numbered(scene: &Scene<'_>) -> Arc<Vec<NumberedAction>> {
     let Some(key) = &scene.selected else { return Arc::default() };
-    scene.active.view.dashboard.actions.get(scene, key.clone(), || numbered_of(scene, key))
+    cache::recall(scene, key.clone(), || numbered_of(scene, key))
 }
 
 fn numbered_of(scene: &Scene<'_>, key: &ObjectKey) -> Vec<NumberedAction> {
@@ -123,7 +123,7 @@ pub fn choose(scene: &Scene<'_>, number: usize) -> Effect {
     })
 }
 
-/// What [`Command::Inject`](super::Command::Inject) does.
+/// What [`Command::Inject`](crate::command::Command::Inject) does.
 ///
 /// # Errors
 /// What the failure needs and the cluster lacks.
@@ -174,7 +174,7 @@ fn plan(scene: &Scene<'_>, name: &str, aim: &Aim) -> Result<Result<LabCommand, N
     let failure = failure.map_err(|error| error.to_string())?;
     let bare = (!aim.needs_fixes).then(|| failure.without_protections());
     let plans = Plan::choices(bare.as_ref().unwrap_or(failure), scene.cluster, &aim.survey, 1);
-    Ok(plans.map(|mut plans| LabCommand::Break(Box::new(plans.swap_remove(0)))))
+    Ok(plans.map(|mut plans| LabCommand::Break(Shared::new(plans.swap_remove(0)))))
 }
 
 fn reason(scene: &Scene<'_>, key: &ObjectKey, need: Need, survey: &Survey) -> String {

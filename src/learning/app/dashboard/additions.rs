@@ -1,40 +1,23 @@
 //! What podlab offers to add to the user's own application, so that every main subject can be tried.
 
-use serde_json::{Value, json};
-
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::assumptions::{QUOTA_NAME, quota_arguments};
 use podlab_scenario::catalog;
 use podlab_scenario::failure::{Need, Purpose, Script, Survey};
 use podlab_session::quoted;
+use serde_json::{Value, json};
 
 use super::actions::Effect;
 use super::scene::Scene;
-use crate::lab::state::LabCommand;
-use crate::lab::words;
+use crate::command::choice::Addition;
+use crate::outcome::words;
+use crate::state::lab::LabCommand;
 
 /// The PVC gets its own namespace, where none of the application's quotas and policies apply.
 const STORE_NAMESPACE: &str = "lab-pvc";
 const STORE_NAME: &str = "store";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Addition {
-    Quota,
-    /// With a StatefulSet that mounts it. A disk would tie an existing workload to one node.
-    Claim,
-}
-
 impl Addition {
-    /// Reads the word after `add`.
-    #[must_use]
-    pub fn named(word: &str) -> Option<Self> {
-        match Kind::from_word(word)? {
-            Kind::ResourceQuota => Some(Self::Quota),
-            Kind::PersistentVolumeClaim => Some(Self::Claim),
-            _ => None,
-        }
-    }
-
     /// Those of which the application has none.
     #[must_use]
     pub(crate) fn missing(scene: &Scene<'_>) -> Vec<Self> {

@@ -1,6 +1,6 @@
-//! Keeps what is too slow to work out for every frame.
+//! Says how long a value of the dashboard may be kept.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_model::Kind;
@@ -8,19 +8,15 @@ use podlab_scenario::Language;
 use podlab_session::session::Branch;
 
 use super::scene::Scene;
+use crate::context::Medium;
 use crate::symbols::Symbols;
 
 /// While time runs, a value is worked out again after this much of it.
 const LIFETIME_MICROS: u64 = 250_000;
 
-/// The last value, with all that it depends on.
-pub(super) struct Memo<K, V>(Mutex<Option<(K, Arc<V>)>>);
-
 /// `K` is what the value depends on, besides the cluster and the language.
-pub(super) type Cache<K, V> = Memo<Key<K>, V>;
-
 #[derive(PartialEq)]
-pub(super) struct Key<K> {
+struct Key<K> {
     branch: Branch,
     moment: u64,
     /// A page is refreshed seldom, so a value that lags behind its picture would stay in sight.
@@ -32,35 +28,22 @@ pub(super) struct Key<K> {
     own: K,
 }
 
-impl<K, V> Default for Memo<K, V> {
-    fn default() -> Self {
-        Self(Mutex::new(None))
-    }
-}
-
-impl<K: PartialEq, V> Memo<K, V> {
-    pub(super) fn recall(&self, key: K, work_out: impl FnOnce() -> V) -> Arc<V> {
-        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        match &*cached {
-            Some((known, value)) if *known == key => Arc::clone(value),
-            _ => Arc::clone(&cached.insert((key, Arc::new(work_out()))).1),
-        }
-    }
-}
-
-impl<K: PartialEq, V> Cache<K, V> {
-    pub(super) fn get(&self, scene: &Scene<'_>, own: K, work_out: impl FnOnce() -> V) -> Arc<V> {
-        let now = scene.now().as_micros();
-        let key = Key {
-            branch: Branch::of(&scene.active.session),
-            moment: if scene.active.is_running() { now - now % LIFETIME_MICROS } else { now },
-            pods_on_page: scene.context.is_on_page().then(|| scene.cluster.revision_of(Kind::Pod)),
-            recorded_until: scene.recording().map(|recording| recording.until),
-            is_secret: scene.is_secret(),
-            language: scene.context.language(),
-            symbols: scene.context.symbols,
-            own,
-        };
-        self.recall(key, work_out)
-    }
+pub(super) fn recall<K, V>(scene: &Scene<'_>, own: K, work_out: impl FnOnce() -> V) -> Arc<V>
+where
+    K: PartialEq + Send + Sync + 'static,
+    V: Send + Sync + 'static,
+{
+    let now = scene.now().as_micros();
+    let key = Key {
+        branch: Branch::of(&scene.active.session),
+        moment: if scene.active.is_running() { now - now % LIFETIME_MICROS } else { now },
+        pods_on_page: (scene.context.medium == Medium::Page)
+            .then(|| scene.cluster.revision_of(Kind::Pod)),
+        recorded_until: scene.recording().map(|recording| recording.until),
+        is_secret: scene.is_secret(),
+        language: scene.context.language(),
+        symbols: scene.context.symbols,
+        own,
+    };
+    scene.active.view.memos.recall(key, work_out)
 }

@@ -11,7 +11,8 @@ use podlab_picture::problem::Problem;
 use super::history::{History, HistoryRow};
 use super::scene::{Role, Scene};
 use super::status::Status;
-use crate::lab::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
+use crate::context::Medium;
+use crate::outcome::time_chart::{Frame, LiveFrame, LiveLane, Mark, TimeChart};
 use crate::picture::words::short_kind;
 
 /// The lengths of the time axis, in seconds. It takes the first that is long enough.
@@ -172,12 +173,12 @@ fn subject_of(scene: &Scene<'_>, key: &ObjectKey) -> Subject {
 }
 
 fn is_tall(scene: &Scene<'_>, rows: usize) -> bool {
-    rows >= TALL_ROWS && !scene.context.is_on_page()
+    rows >= TALL_ROWS && scene.context.medium != Medium::Page
 }
 
 /// The web app lays the names out itself.
 fn workload_columns(scene: &Scene<'_>) -> usize {
-    if scene.context.is_on_page() {
+    if scene.context.medium == Medium::Page {
         return 0;
     }
     let bands = scene.picture.bands.iter().filter(|band| !band.is_system);
@@ -195,10 +196,10 @@ fn live_lane(scene: &Scene<'_>, recording: &Recording, id: LaneId) -> LiveLane {
     };
 
     match (subject, recording.workload_of(id)) {
-        (Subject::Pod(pod), workload) if scene.context.is_on_page() => {
+        (Subject::Pod(pod), workload) if scene.context.medium == Medium::Page => {
             lane.name = workload.map(|workload| scene.pod_name(pod, workload));
         }
-        _ if scene.context.is_on_page() => {}
+        _ if scene.context.medium == Medium::Page => {}
         (Subject::Pod(pod), Some(workload)) => {
             let short = scene.pod_name(pod, workload);
             let suffix =

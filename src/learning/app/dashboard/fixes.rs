@@ -1,51 +1,16 @@
 //! The key `9`, which applies the best tested fix, and the variants of an experiment.
 
-use podlab_lab::RunVerdict;
-use podlab_lab::variants::Variants;
 use podlab_lab::{Comparison, Conclusion, Programme};
-use podlab_scenario::narration;
 use podlab_scenario::schedule::Deed;
-use podlab_session::Session;
-use podlab_session::past::Past;
 
 use super::duration;
 use super::narration::Narration;
 use super::scene::Scene;
-use crate::background::{Task, Work};
-use crate::lab::report::Sentence;
-use crate::lab::state::{Lab, SIGNALS_PER_FRAME};
-use crate::lab::variants::{self, Compared, Rows};
-use crate::lab::verdict;
-use crate::lab::{fix_tests, results, words};
 use crate::locale::Locale;
+use crate::outcome::{results, verdict, words};
+use crate::picture::scene::shows_own_failure;
+use crate::state::lab::fix_tests;
 use crate::symbols::Meaning;
-
-#[derive(Default)]
-pub struct Fixes {
-    /// Whether the user has pressed `9` and waits for the comparison.
-    pub is_wanted: bool,
-    variants: VariantRuns,
-}
-
-/// The variants in the file of an experiment, and podlab's suggestions. They run when a view asks for them.
-#[derive(Default)]
-enum VariantRuns {
-    #[default]
-    NotAsked,
-    Running(Task<Variants>),
-    Done(Variants),
-}
-
-impl Work for Variants {
-    fn advance(&mut self) -> bool {
-        if self.open_series().next().is_none() {
-            self.combine();
-        }
-        let Some(series) = self.open_series().next() else { return true };
-        series.advance(SIGNALS_PER_FRAME);
-        false
-    }
-}
 
 /// What `9` has to do next.
 pub enum Next {
@@ -54,59 +19,6 @@ pub enum Next {
     Apply(usize),
     /// There is no fix to apply, for this reason.
     Refuse(String),
-}
-
-impl Fixes {
-    #[must_use]
-    pub fn is_running_variants(&self) -> bool {
-        matches!(self.variants, VariantRuns::Running(_))
-    }
-
-    /// Returns whether they have just ended.
-    pub fn poll_variants(&mut self) -> bool {
-        let VariantRuns::Running(task) = &mut self.variants else { return false };
-        let Some(variants) = task.poll() else { return false };
-        self.variants = VariantRuns::Done(variants);
-        true
-    }
-
-    /// Starts to run the variants and suggestions, once the file's own timeline has ended.
-    pub fn ask_for_variants(&mut self, lab: &Lab, session: &Session, locale: &Locale) {
-        let played =
-            lab.programme().filter(|played| played.whole.is_some() && !played.items.is_empty());
-        let (VariantRuns::NotAsked, Some(played)) = (&self.variants, played) else { return };
-
-        let start = Past::at_arrival(session);
-        // A narrated scenario brings its own fix, and podlab's would only distract from it.
-        let suggested = match narration::is_narrated(&played.scenario) {
-            true => Vec::new(),
-            false => variants::suggested(locale, played, start.cluster()),
-        };
-        let variants = Variants::new(played, start.cluster(), suggested);
-        self.variants = match variants.columns.len() {
-            1 => VariantRuns::Done(variants),
-            _ => VariantRuns::Running(Task::start(variants)),
-        };
-    }
-
-    pub(crate) fn verdict<'p>(&self, played: &'p Programme) -> RunVerdict<'p> {
-        RunVerdict::of(played, self.variants())
-    }
-
-    pub(crate) fn variants(&self) -> Option<&Variants> {
-        let VariantRuns::Done(variants) = &self.variants else { return None };
-        Some(variants).filter(|variants| variants.columns.len() > 1)
-    }
-
-    /// `None` if there is nothing to compare.
-    pub(crate) fn compared(&self, locale: &Locale, played: &Programme) -> Option<Compared> {
-        if self.is_running_variants() {
-            let note = Sentence::new(locale.text("dashboard-running-variants"), Meaning::Muted);
-            return Some(Compared { notes: vec![note], ..Compared::default() });
-        }
-
-        Some(variants::compared(locale, played, self.variants()?, Rows::Differing))
-    }
 }
 
 /// The index among the alternatives of the fix that `9` applies.
@@ -129,6 +41,13 @@ impl Offer {
     pub fn of(scene: &Scene<'_>) -> Option<Self> {
         let lab = &scene.active.view.lab;
         if scene.is_secret() || lab.is_repairing() || scene.active.session.is_in_the_past() {
+            return None;
+        }
+        if scene.active.session.lesson().has_goal_ahead() {
+            return None;
+        }
+        // The lesson has gone on to something else.
+        if !scene.context.is_sandbox() && !shows_own_failure(&scene.context) {
             return None;
         }
         match next(scene) {

@@ -4,18 +4,19 @@
 
 use podlab_engine::SimTime;
 use podlab_lab::recording::{Fact, Requests};
-use podlab_lab::{HarmKind, Item, Standing, Step, Unmeasured};
+use podlab_lab::{GOAL, HarmKind, Item, Standing, Step, Unmeasured};
 use podlab_scenario::failure::{self, Break, Failure, Plan, Purpose, Target};
+
 use podlab_scenario::schedule::Deed;
-use podlab_scenario::{fault_syntax, narration};
 
 use super::scene::Scene;
-use crate::lab;
-use crate::lab::report::Sentence;
-use crate::lab::{headline, playback, results, runs, words};
 use crate::locale::minutes_and_seconds;
+use crate::outcome::report::Sentence;
+use crate::outcome::{headline, results, runs, verdict, words};
+
 use crate::symbols::Meaning;
 use crate::text::cut;
+use crate::wording::fault_effect;
 
 /// Of the entries that follow a step, only the last are shown with it.
 const FOLLOWERS_MAX: usize = 3;
@@ -70,14 +71,12 @@ impl<'a> History<'a> {
 
         // The steps keep their numbers whatever the user does in between.
         let timeline = scene.active.view.lab.programme();
-        let steps = timeline.map(playback::steps).unwrap_or_default();
-        let mut numbers = steps.len() + 1..;
-        let mut number_of = |item: &Item| match timeline {
-            Some(timeline) if !steps.is_empty() && item.step().is_none() => {
-                let own = steps.iter().find(|step| std::ptr::eq(&timeline.items[step.item], item));
-                own.map(|step| step.number)
-            }
-            _ => numbers.next(),
+        let is_narrated = timeline.is_some() && scene.active.session.lesson().is_timed();
+        let mut numbers =
+            if is_narrated { scene.active.session.lesson().steps().len() + 1.. } else { 1.. };
+        let mut number_of = |item: &Item| match is_narrated && item.step().is_none() {
+            true => item.cue.step.map(|step| step + 1),
+            false => numbers.next(),
         };
 
         let row = |(index, item): (usize, &&'a Item)| {
@@ -113,7 +112,7 @@ impl<'a> History<'a> {
         Self {
             rows: items.iter().enumerate().map(row).collect(),
             total: total.unwrap_or_default(),
-            is_narrated: !steps.is_empty(),
+            is_narrated,
         }
     }
 
@@ -121,6 +120,13 @@ impl<'a> History<'a> {
     #[must_use]
     pub fn latest(&self) -> Option<&HistoryRow<'a>> {
         self.rows.iter().rfind(|row| row.standing != Standing::Coming)
+    }
+
+    /// The rows for a table. A narration does not reveal the steps that are still to come.
+    #[must_use]
+    pub fn revealed(&self) -> &[HistoryRow<'a>] {
+        let is_revealed = |row: &HistoryRow<'_>| !self.is_narrated || row.item.has_begun();
+        &self.rows[..self.rows.iter().rposition(is_revealed).map_or(0, |last| last + 1)]
     }
 
     /// The row whose result is shown below the status. A repair or a check gives way to its failure.
@@ -242,8 +248,20 @@ impl HistoryRow<'_> {
             (None, Some(step), _) if step.purpose() == Some(&Purpose::Protect) => {
                 context.text("history-fix")
             }
-            (None, Some(_), Deed::Fault(fault)) => {
-                format!("fault {}", fault_syntax::to_text(fault))
+            (None, _, Deed::Fault(fault)) => {
+                let (action, name) = (context.text(fault_effect::caption(fault)), fault.target());
+                match name.is_empty() {
+                    true => action,
+                    false => context.sentence(
+                        "history-action",
+                        &[("action", &action), ("name", name.trim_prefix("default/"))],
+                    ),
+                }
+            }
+            (None, _, Deed::AddNodes(names)) => {
+                let action = context.text("history-add-nodes");
+                context
+                    .sentence("history-action", &[("action", &action), ("name", &names.join(", "))])
             }
             (None, Some(_), Deed::Change(commands)) => commands.join("; "),
             (None, Some(step), _) => step.failure().unwrap_or_default().to_owned(),
@@ -267,6 +285,10 @@ impl HistoryRow<'_> {
         let has_passed = self.item.has_passed().filter(|_| self.item.is_over());
         match self.standing {
             Standing::Coming => say("history-coming", Meaning::Muted),
+            _ if let Some(is_reached) = self.item.is_reached => match is_reached {
+                true => say("history-reached", Meaning::Good),
+                false => say("history-not-reached", Meaning::Bad),
+            },
             Standing::Refused => say("history-refused", Meaning::Bad),
             // Its setup can be repaired, but the failure itself has not been injected.
             Standing::Active if self.item.error().is_some() => say("history-refused", Meaning::Bad),
@@ -357,16 +379,20 @@ impl HistoryRow<'_> {
             sentences.extend(results::report(locale, timeline, item).result);
         }
 
+        if let Some(timeline) = scene.active.view.lab.timeline() {
+            sentences.extend(results::of_goal(locale, timeline, item));
+        }
+        sentences.extend(results::not_judged(locale, item));
         if item.is_over() && item.account().is_some() {
             // A narration explains its step better than the fields of its `expect` do.
-            let is_narrated = narration::is_narrated(scene.active.session.scenario());
+            let is_narrated = scene.active.session.lesson().is_timed();
             let mut verdicts = item.verdicts();
-            verdicts.retain(|verdict| !is_narrated || !verdict.is_met());
-            sentences
-                .extend(verdicts.iter().map(|verdict| lab::verdict::sentence(locale, verdict)));
+            verdicts.retain(|verdict| verdict.cost != GOAL && (!is_narrated || !verdict.is_met()));
+            sentences.extend(verdicts.iter().map(|verdict| verdict::sentence(locale, verdict)));
         }
-        sentences.extend(item.mishaps().iter().map(|mishap| lab::verdict::mishap(locale, mishap)));
-        if item.is_over() && !item.verdicts().is_empty() && self.is_disturbed(scene) {
+        sentences.extend(item.mishaps().iter().map(|mishap| verdict::mishap(locale, mishap)));
+        let has_expectations = item.verdicts().iter().any(|verdict| verdict.cost != GOAL);
+        if item.is_over() && has_expectations && self.is_disturbed(scene) {
             sentences.push(Sentence::new(locale.text("playback-disturbed"), Meaning::Warning));
         }
         sentences.iter_mut().for_each(|sentence| sentence.text = scene.printable(&sentence.text));
@@ -374,13 +400,14 @@ impl HistoryRow<'_> {
     }
 
     /// A timeline's command that does no harm is often a fix, of which "no impact" would be misleading.
-    pub(super) fn has_news(&self) -> bool {
+    pub(crate) fn has_news(&self) -> bool {
         let item = self.item;
         if item.step().is_some() || !matches!(item.cue.deed, Deed::Change(_) | Deed::AddNodes(_)) {
             return !item.only_looks();
         }
         let has_harmed = item.account().is_some_and(|account| !account.outcome.harms.is_empty());
-        let is_about_stop = item.cue.expect.is_some_and(|expect| expect.exit_code.is_some());
+        let is_about_stop =
+            item.cue.expect.as_ref().is_some_and(|expect| expect.exit_code.is_some());
         !item.only_looks() && (has_harmed || is_about_stop)
     }
 

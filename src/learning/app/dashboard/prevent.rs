@@ -1,30 +1,71 @@
-//! The Prevent tab: the same failure with each fix, and the user's earlier runs.
+//! The Fixes tab: the same failure with each fix, and the user's earlier runs.
 
-use podlab_lab::Comparison;
+use podlab_lab::{Comparison, Conclusion};
 use podlab_scenario::failure::{Change, Plan};
 
+use super::history::History;
 use super::scene::Scene;
+use crate::button::Key;
 use crate::context::Context;
-use crate::lab::chart::Chart;
-use crate::lab::dial::{Dial, Reading};
-use crate::lab::pane::{LabBlock, Pane};
-use crate::lab::{fix_tests, runs, words};
+use crate::markup::lab_pane::{LabBlock, Offer, Pane};
+use crate::outcome::chart::Chart;
+use crate::outcome::{runs, words};
+use crate::secrets::hides_results;
 use crate::state::active_session::ActiveSession;
+use crate::state::lab::dial::{Dial, Reading};
+use crate::state::lab::fix_tests;
 use crate::symbols::Meaning;
 
 #[must_use]
 pub fn pane(scene: &Scene<'_>) -> Pane {
     let context = &scene.context;
-    let Some(plan) = scene.active.view.lab.plan() else {
-        let blocks = vec![LabBlock::say(context.text("dashboard-prevent-empty"), Meaning::Muted)];
+    let Some(plan) = scene.active.view.lab.plan().filter(|_| !scene.is_secret()) else {
+        let id = if scene.is_secret() { "said-not-in-puzzle" } else { "dashboard-prevent-empty" };
+        let blocks = vec![LabBlock::say(context.text(id), Meaning::Muted)];
         return Pane { title: context.text("dashboard-tab-prevent"), blocks, ..Pane::default() };
     };
     let title = words::title(context.locale, &plan.failure).to_owned();
-    Pane { title, blocks: of_failure(scene), ..Pane::default() }
+    Pane { title, blocks: of_failure(scene), offers: offers(scene), ..Pane::default() }
+}
+
+/// What can be done with the chosen fix, or else with the result of the failure.
+fn offers(scene: &Scene<'_>) -> Vec<Offer> {
+    let (context, lab) = (&scene.context, &scene.active.view.lab);
+    let mut offers = Vec::new();
+    if let Some(dial) = &lab.protection {
+        let hint = if dial.protection.after.is_some() { "key-lab-apply" } else { "key-lab-try" };
+        let can_apply = dial.protection.masters.is_none() || can_change_masters(context);
+        offers.extend(can_apply.then(|| Offer::enter(hint)));
+        if dial.reading().is_some() {
+            offers.extend([
+                Offer::of(Key::Left, "key-lab-less"),
+                Offer::of(Key::Right, "key-lab-more"),
+            ]);
+        }
+        return offers;
+    }
+
+    if lab.live.last_failure().is_some_and(|item| item.is_over()) {
+        offers.push(Offer::of(Key::RunAgain, "key-lab-again"));
+        offers.push(Offer::of(Key::SaveRun, "key-lab-save"));
+        offers.push(Offer::of(Key::SaveReport, "key-lab-report"));
+    }
+    offers.extend(lesson(context).map(|_| Offer::of(Key::Lesson, "key-lab-lesson")));
+    offers
+}
+
+/// The lesson of the latest failure, where the learner is free to go there.
+#[must_use]
+pub fn lesson<'a>(context: &Context<'a>) -> Option<&'a str> {
+    let active = context.active?;
+    let name = active.view.lab.plan()?.failure.lesson.as_deref()?;
+    let is_free =
+        context.class.is_none() && !active.view.is_only_lesson && !hides_results(&active.session);
+    (is_free && name != active.session.scenario().name()).then_some(name)
 }
 
 /// The user's runs of the latest failure side by side, and then its tested fixes.
-pub(crate) fn of_failure(scene: &Scene<'_>) -> Vec<LabBlock> {
+fn of_failure(scene: &Scene<'_>) -> Vec<LabBlock> {
     let (context, lab) = (&scene.context, &scene.active.view.lab);
     let Some(plan) = lab.plan() else { return Vec::new() };
 
@@ -46,7 +87,15 @@ pub(crate) fn of_failure(scene: &Scene<'_>) -> Vec<LabBlock> {
     );
 
     let say = |id| LabBlock::say(context.text(id), Meaning::Muted);
+    let is_retry = lab.live.last_failure().is_some_and(|item| item.retry.is_some());
     match lab.comparison() {
+        // A fix has worked, so the run before it is the one to compare with.
+        Some(comparison)
+            if is_retry && matches!(comparison.conclusion(), Some(Conclusion::Harmless)) =>
+        {
+            let sentences = History::of(scene).featured().map(|row| row.result(scene));
+            blocks.extend(sentences.map(|sentences| LabBlock::Paragraph { sentences }));
+        }
         Some(comparison) => blocks.extend(chart(context, scene.active, plan, comparison)),
         None if lab.fix_tests.is_incomplete(&lab.live) => {
             blocks.push(say("dashboard-testing-fixes"));

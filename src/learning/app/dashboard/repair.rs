@@ -17,8 +17,9 @@ use super::actions::kubectl;
 use super::scaling::scale_command;
 use super::scene::Scene;
 use super::status::{Severity, Status, StatusRow};
-use crate::lab::state::LabCommand;
-use crate::lab::words;
+use crate::outcome::words;
+use crate::shared::Shared;
+use crate::state::lab::LabCommand;
 
 /// A command has shown its effect in the status after this long.
 const REACTION_TIME: SimDuration = SimDuration::from_secs(2);
@@ -38,7 +39,7 @@ impl Repair {
     #[must_use]
     pub fn into_command(self) -> LabCommand {
         match self.work {
-            Work::Failure(plan) => LabCommand::Repair(plan),
+            Work::Failure(plan) => LabCommand::Repair(Shared(plan)),
             Work::Commands(script) => LabCommand::Run(script),
         }
     }
@@ -57,6 +58,11 @@ impl Repair {
 /// `None` unless it would change something.
 #[must_use]
 pub fn of(scene: &Scene<'_>) -> Option<Repair> {
+    if !may_repair_anything(scene) {
+        // Its label would name the cause.
+        return in_lesson(scene).filter(|_| may_repair(scene));
+    }
+
     let plans = repairable(scene);
     let owner = scene
         .selected
@@ -83,18 +89,32 @@ pub fn of(scene: &Scene<'_>) -> Option<Repair> {
     rows.into_iter().find_map(|row| of_problem(scene, row))
 }
 
+/// No key may solve a lesson, or the goal of a timeline.
+fn may_repair_anything(scene: &Scene<'_>) -> bool {
+    scene.context.is_sandbox() && !scene.active.session.lesson().has_goal_ahead()
+}
+
+/// That of the learner's latest failure.
+pub(crate) fn in_lesson(scene: &Scene<'_>) -> Option<Repair> {
+    scene.active.view.lab.live.broken().next_back().map(|plan| of_failure(scene, plan))
+}
+
 /// The repair that a row of the status shows: that of the one failure which has changed its root cause.
 #[must_use]
 pub fn of_row(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
     let plans = repairable(scene);
-    if plans.is_empty() {
+    if plans.is_empty() && may_repair_anything(scene) {
         return of_problem(scene, row);
     }
 
     // With several candidates, podlab cannot tell which of them would help.
     let live = &scene.active.view.lab.live;
-    let mut own =
-        plans.iter().filter(|plan| row.roots.iter().any(|key| live.has_changed(plan, key)));
+    let is_allowed = |plan: &Arc<Plan>| {
+        may_repair_anything(scene) || live.broken().any(|own| Arc::ptr_eq(own, plan))
+    };
+    let mut own = plans
+        .iter()
+        .filter(|plan| is_allowed(plan) && row.roots.iter().any(|key| live.has_changed(plan, key)));
     let plan = own.next().filter(|_| own.next().is_none() && row.severity != Severity::Progress)?;
     Some(of_failure(scene, plan))
 }
@@ -102,8 +122,11 @@ pub fn of_row(scene: &Scene<'_>, row: &StatusRow) -> Option<Repair> {
 /// Why `0` does nothing.
 #[must_use]
 pub fn refusal(scene: &Scene<'_>) -> String {
-    let has_problem = Status::of(scene).problem_count() > 0;
-    scene.context.text(if has_problem {
+    scene.context.text(if !scene.context.is_sandbox() {
+        "said-no-own-failure"
+    } else if !may_repair_anything(scene) {
+        "said-not-before-goal"
+    } else if Status::of(scene).problem_count() > 0 {
         "dashboard-no-repair"
     } else {
         "dashboard-nothing-to-repair"
@@ -120,7 +143,7 @@ pub(super) fn power_on(scene: &Scene<'_>, machine: &ObjectKey) -> LabCommand {
         .broken()
         .find(|plan| plan.commands(&plan.failure.undo) == lines)
     {
-        Some(plan) => LabCommand::Repair(Arc::clone(plan)),
+        Some(plan) => LabCommand::Repair(Shared(Arc::clone(plan))),
         None => LabCommand::Run(Script::new(Purpose::Restore, lines)),
     }
 }

@@ -7,9 +7,9 @@ use serde_json::json;
 
 use super::actions::{Effect, command, kubectl};
 use super::scene::{Role, Scene};
-use crate::lab::state::LabCommand;
 use crate::picture::quota::fullest;
 use crate::picture::words;
+use crate::state::lab::LabCommand;
 
 const MEBIBYTE: i64 = 1 << 20;
 

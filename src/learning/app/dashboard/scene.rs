@@ -19,14 +19,15 @@ use podlab_picture::{Mark, Options, Picture};
 use podlab_scenario::failure::workload_of;
 use podlab_session::session::Branch;
 
-use super::{Selection, duration};
+use super::duration;
 use crate::context::Context;
-use crate::guidance::secrets;
 use crate::picture::ink::Ink;
-use crate::picture::look::Look;
+use crate::picture::look::{Countdown, Look};
 use crate::picture::phrase::Phrase;
 use crate::picture::scene;
+use crate::secrets;
 use crate::state::active_session::ActiveSession;
+use crate::state::dashboard::Selection;
 
 pub struct Scene<'a> {
     pub context: Context<'a>,
@@ -40,7 +41,7 @@ pub struct Scene<'a> {
 }
 
 /// A key and its frame make several scenes of one instant, which share a picture.
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq)]
 pub(super) struct PictureKey {
     branch: Branch,
     at: SimTime,
@@ -69,10 +70,7 @@ impl<'a> Scene<'a> {
         let active = context.active?;
         let selection = active.view.dashboard.selection.as_ref();
 
-        // A machine would open the system namespaces, whose Pods it runs.
-        let named = selection.into_iter().flat_map(|it| [&it.key].into_iter().chain(&it.owner));
-        let kept = named.filter(|key| key.kind != Kind::Node).cloned().collect();
-        let mut options = Options { kept, ..Options::default() };
+        let mut options = Options::default();
         options.show.calls = is_small(active.session.cluster());
         if !active.session.lesson().is_sandbox() {
             let Options { veil, symptoms_only, .. } = scene::options(context, &active.session);
@@ -89,13 +87,25 @@ impl<'a> Scene<'a> {
             causes: cluster.trace().len(),
             options: options.clone(),
         };
-        let draw = || scene::picture(context, session, &mut options, None);
-        let picture = active.view.dashboard.picture.recall(key, draw);
-
+        let draw = |mut options| scene::picture(context, session, &mut options, None);
+        let picture = active.view.memos.recall(key.clone(), || draw(options.clone()));
         let mut scene =
             Self { context: *context, active, cluster, picture, is_veiled, selected: None };
+
+        // The picture is drawn again only for a selection that it has left out. A machine would open
+        // the system namespaces, whose Pods it runs.
+        let named = selection.into_iter().flat_map(|it| [&it.key].into_iter().chain(&it.owner));
+        let kept = Vec::from_iter(named.filter(|key| key.kind != Kind::Node).cloned());
+        if kept.iter().any(|key| !scene.shows(key)) {
+            scene.picture =
+                active.view.memos.recall((key, kept.clone()), || draw(Options { kept, ..options }));
+        }
         scene.selected = selection.and_then(|it| scene.follow(it)).or_else(|| scene.first_object());
         Some(scene)
+    }
+
+    fn shows(&self, key: &ObjectKey) -> bool {
+        self.workload(key).is_some() || self.service(key).is_some() || self.quota(key).is_some()
     }
 
     /// What to remember when the user selects an object.
@@ -107,6 +117,7 @@ impl<'a> Scene<'a> {
             key: key.clone(),
             owner: owner.filter(|owner| owner != key),
             selected_at: self.active.session.present(),
+            component: None,
         }
     }
 
@@ -165,7 +176,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Text from the cluster as one line, without the values of Secrets.
-    pub(super) fn printable(&self, text: &str) -> String {
+    pub(crate) fn printable(&self, text: &str) -> String {
         super::printable(self.recording(), text)
     }
 
@@ -294,6 +305,16 @@ impl<'a> Scene<'a> {
         let lane = self.recording().zip(self.lane_of(subject)).map(|(all, id)| &all[id]);
         let changes = lane.into_iter().flat_map(|lane| lane.spans.iter().skip(1));
         changes.map(|span| span.from).rfind(|at| *at <= self.now()).unwrap_or(SimTime::ZERO)
+    }
+
+    /// What the Pods and the nodes of a picture are waiting for.
+    #[must_use]
+    pub fn countdowns(&self, picture: &Picture) -> Vec<Countdown> {
+        let nodes = picture.lanes.iter().map(|lane| &lane.node.0);
+        let objects = picture.pods().map(|pod| &pod.id.0).chain(nodes);
+        let countdown =
+            |key: &ObjectKey| Some(Countdown { object: key.clone(), words: self.countdown(key)? });
+        objects.filter_map(countdown).collect()
     }
 
     /// What a Pod or a machine is waiting for, such as `SIGKILL in 12s`.

@@ -6,8 +6,9 @@ use podlab_lab::recording::{Fact, tell};
 use super::chart;
 use super::history::History;
 use super::scene::Scene;
-use crate::lab::lines::Line;
-use crate::lab::time_chart::TimeChart;
+use crate::outcome::lines::Line;
+use crate::outcome::report::Sentence;
+use crate::outcome::time_chart::TimeChart;
 
 /// `rows` includes the row of requests. `None` until recording has started.
 #[must_use]
@@ -17,7 +18,7 @@ pub fn chart(
     columns: usize,
     rows: usize,
 ) -> Option<TimeChart> {
-    let recording = scene.recording()?;
+    let recording = scene.recording().filter(|_| !scene.is_secret())?;
     let mut subjects = chart::changed(scene, recording.from);
     if subjects.is_empty() {
         subjects = chart::of_selection(scene, recording.from);
@@ -35,10 +36,30 @@ pub fn chart(
 /// What happened, oldest first, including what lies after the viewed instant.
 #[must_use]
 pub fn events(scene: &Scene<'_>) -> Vec<Line> {
-    let Some(recording) = scene.recording() else { return Vec::new() };
+    let Some(recording) = scene.recording().filter(|_| !scene.is_secret()) else {
+        return Vec::new();
+    };
     let zero = scene.active.session.cluster_arrived_at();
     let told = tell(recording, &mut recording.lines.iter(), &[]);
     told.iter().map(|told| Line::of(scene.context.locale, told, zero)).collect()
+}
+
+/// Why there are no events.
+#[must_use]
+pub fn absence(scene: &Scene<'_>) -> String {
+    scene.context.text(if scene.is_secret() {
+        "said-not-in-puzzle"
+    } else {
+        "dashboard-timeline-empty"
+    })
+}
+
+/// An event, and how often it has been repeated.
+#[must_use]
+pub fn sentence(event: &Line) -> Sentence {
+    let mut sentence = event.sentence();
+    sentence.text.extend(event.repeats.iter().map(|repeats| format!(" {repeats}")));
+    sentence
 }
 
 /// When the last event before the viewed instant happened. Events of one moment count as one.

@@ -10,53 +10,37 @@ use podlab_session::teacher::Author;
 use podlab_session::{Input, Session};
 
 use super::{exam_report, node_shell, unmet};
-use crate::action::Action;
 use crate::class::ClassLink;
+use crate::command::Command;
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
+use crate::secrets::running_assessment;
+use crate::state::time_command::TimeCommand;
 use crate::symbols::Meaning;
-
-/// The kind of the assessment that is under way.
-#[must_use]
-pub fn running(session: &Session) -> Option<AssessmentKind> {
-    let lesson = session.present_lesson();
-    lesson.assessment().filter(|_| !lesson.is_finished()).map(|assessment| assessment.kind)
-}
 
 /// The clock of an assessment may only run faster. A paused one is being looked at, not taken.
 #[must_use]
-pub fn forbids(session: &Session, action: &Action) -> bool {
-    let Some(kind) = running(session).filter(|_| !session.pace().is_paused()) else { return false };
-    match action {
-        Action::Why | Action::Fault => kind == AssessmentKind::Exam,
-        Action::Slower => session.pace().speed() <= 1_000,
-        Action::TogglePause
-        | Action::StepEvent
-        | Action::StepSecond
-        | Action::ScrubBack
-        | Action::PreviousAction
-        | Action::Rewind
-        | Action::Fork => true,
+pub fn forbids(session: &Session, command: &Command) -> bool {
+    let Some(kind) = running_assessment(session).filter(|_| !session.pace().is_paused()) else {
+        return false;
+    };
+    match command {
+        Command::Time(TimeCommand::SetSpeed(speed)) => *speed < 1_000,
+        Command::Why | Command::Explain(_) | Command::Fault | Command::MenuAround(_) => {
+            kind == AssessmentKind::Exam
+        }
+        Command::Time(TimeCommand::Slower) => session.pace().speed() <= 1_000,
+        Command::PreviousEvent
+        | Command::NextEvent
+        | Command::Time(TimeCommand::Pause | TimeCommand::LookAt(_))
+        | Command::Time(TimeCommand::TogglePause)
+        | Command::Time(TimeCommand::StepEvent)
+        | Command::Time(TimeCommand::StepSecond)
+        | Command::Time(TimeCommand::ScrubBack)
+        | Command::Time(TimeCommand::PreviousAction)
+        | Command::Time(TimeCommand::Rewind)
+        | Command::Time(TimeCommand::Fork) => true,
         _ => false,
-    }
-}
-
-/// The text id of why an action is not possible now.
-pub fn refusal(session: &Session, action: &Action) -> Option<&'static str> {
-    let needs_cluster = matches!(
-        action,
-        Action::Why
-            | Action::Fault
-            | Action::OwnShell
-            | Action::Serve
-            | Action::Route
-            | Action::Termination
-    );
-
-    if forbids(session, action) {
-        Some("exam-not-now")
-    } else {
-        (needs_cluster && session.lesson().is_at_base()).then_some("exam-at-base")
     }
 }
 
@@ -143,7 +127,7 @@ impl Way<'_> {
 
 #[must_use]
 pub fn time_left(context: &Context<'_>, session: &Session) -> Option<String> {
-    let limit = running(session).and(session.lesson().assessment())?.time_limit.0;
+    let limit = running_assessment(session).and(session.lesson().assessment())?.time_limit.0;
     let left = limit.saturating_sub(session.now().since(session.arrived_at()));
     // In a class the exam ends by whichever clock is ahead: the cluster's, or the server's.
     let left = context.class.and_then(ClassLink::time_left).map_or(left, |server| server.min(left));

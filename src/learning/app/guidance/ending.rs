@@ -8,8 +8,8 @@ use podlab_scenario::draw::card::CardDraw;
 use podlab_scenario::incident::IncidentName;
 use podlab_scenario::script::Effect;
 use podlab_scenario::{Lesson, Scenario};
-use podlab_session::Input;
 use podlab_session::teacher::Author;
+use podlab_session::{Cluster, Input};
 use podlab_terminal::{Command, Terminal};
 
 use super::node_shell;
@@ -44,10 +44,9 @@ pub fn deeds(context: &Context<'_>) -> Vec<Deed> {
     let mut deeds: Vec<(SimTime, String)> = Vec::new();
     for terminal in active.screens() {
         let commands = terminal.commands().iter();
-        deeds.extend(
-            commands
-                .flat_map(|it| if is_incident { vec![typed(it)] } else { changes(terminal, it) }),
-        );
+        deeds.extend(commands.flat_map(|it| {
+            if is_incident { vec![typed(it)] } else { changes(session.cluster(), terminal, it) }
+        }));
     }
     deeds.retain(|(at, _)| !teachers_turns.contain(*at));
     for (author, entry) in session.authored_inputs() {
@@ -71,7 +70,7 @@ pub fn deeds(context: &Context<'_>) -> Vec<Deed> {
 
 /// A command with its instant, if it has changed something. For a login, those that were typed on
 /// the node.
-fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
+fn changes(cluster: &Cluster, terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
     if let Some(host) = node_shell::login_host(&command.line) {
         let typed = terminal.replies(command).into_iter();
         let changing = typed.filter(|(_, line)| Effect::of(line) == Effect::Change);
@@ -79,7 +78,7 @@ fn changes(terminal: &Terminal, command: &Command) -> Vec<(SimTime, String)> {
     }
 
     let has_failed = command.ending.is_some_and(|ending| ending.status.is_some_and(|it| it != 0));
-    if has_failed || Effect::of(&command.line) < Effect::Change {
+    if has_failed || Effect::of_typed(&command.line, cluster) < Effect::Change {
         return Vec::new();
     }
     vec![typed(command)]

@@ -1,14 +1,13 @@
 //! What to press now, or what to wait for.
 
-use podlab_scenario::{GoalState, Lesson, LessonAction};
-use podlab_terminal::{ShellState, Terminal};
+use podlab_scenario::{GoalState, Lesson};
+use podlab_terminal::Terminal;
 
 use super::{ending, question, story_commands, suggestion, summary, timed_event, unmet, waits};
 use crate::class::ClassLink;
 use crate::class::seat::Seat;
-use crate::context::Context;
+use crate::context::{Context, Medium};
 use crate::screen_name::ScreenName;
-use crate::state::preferences::Keyboard;
 use crate::state::terminals::Terminals;
 use crate::target::{Body, Seen};
 
@@ -16,17 +15,6 @@ use crate::target::{Body, Seen};
 #[must_use]
 pub fn awaits_key(lesson: &Lesson) -> bool {
     lesson.is_finished() || lesson.shown_question().is_some() || lesson.next_action().is_some()
-}
-
-/// Whether enter on an empty line of the shell leaves a step whose goal is reached.
-pub fn continues_from_shell(context: &Context<'_>) -> bool {
-    let Some(active) = context.active else { return false };
-    let state = active.terminal().map_or(ShellState::Prompt, Terminal::shell_state);
-
-    context.front == ScreenName::Prompt
-        && state == ShellState::Prompt
-        && !active.session.is_in_the_past()
-        && active.session.lesson().next_action() == Some(LessonAction::Continue)
 }
 
 /// `has_more` says that the learner has to scroll down to go on.
@@ -66,17 +54,18 @@ pub(super) fn way_back(
     needs_enter: bool,
 ) -> Option<&'static str> {
     // A page has buttons, and the sheet names its own keys.
-    let is_at_terminal = !context.is_on_page() && context.preferences().keyboard == Keyboard::Shell;
+    let is_at_terminal = context.medium != Medium::Page && context.front != ScreenName::Sheet;
     let active = context.active.filter(|_| is_at_terminal)?;
 
     Some(match () {
+        () if context.front.has_selection() && context.sight.view.is_none() => "lesson-do-shell",
         () if context.front != ScreenName::Prompt => "lesson-do-esc",
         () if context.is_in_program() => "lesson-do-leave-program",
         () if !needs_enter => return None,
         () if seen.body == Body::Hidden => "lesson-do-show-story",
-        () if active.view.lab.shown.is_some() => "lesson-do-esc",
+        () if context.shows_challenge() => "lesson-do-esc",
         () if active.session.is_in_the_past() => "lesson-do-leave-past",
-        () if active.view.shows_reference || seen.is_why_open => "lesson-do-esc",
+        () if context.shows_reference() || seen.is_why_open => "lesson-do-esc",
         () => return None,
     })
 }
@@ -86,7 +75,7 @@ fn is_shell_taken(context: &Context<'_>) -> bool {
     let command = context.active.and_then(|active| active.terminal()?.running());
     let is_login =
         context.active.and_then(Terminals::terminal).is_some_and(Terminal::is_at_prompt_of_program);
-    !context.is_on_page()
+    context.medium != Medium::Page
         && !context.is_in_program()
         && (is_login || command.is_some_and(|it| it.has_got_keys))
 }

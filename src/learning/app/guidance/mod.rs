@@ -2,21 +2,21 @@
 //! countdowns, and the rules of an exam.
 
 pub mod assessment;
+pub mod availability;
 mod background;
 pub mod ending;
 pub mod exam_report;
 pub mod here_document;
 pub mod instruction;
-pub mod keys;
 pub mod node_shell;
-pub mod obstacle;
 pub mod pages;
 pub mod progress;
 pub mod question;
-pub mod secrets;
+pub mod scenario_ending;
+pub mod selection;
 pub mod shortcut;
 pub mod statements;
-pub mod story;
+pub mod step_text;
 pub mod story_code;
 pub mod story_commands;
 pub mod suggestion;
@@ -24,6 +24,7 @@ pub mod summary;
 pub mod tabs;
 pub mod task;
 pub mod timed_event;
+pub mod timed_goal;
 pub mod unmet;
 pub mod waits;
 pub mod written_commands;

@@ -9,6 +9,7 @@ use podlab_scenario::{Lesson, LessonAction};
 use super::story_code::commands_in_block;
 use super::story_commands;
 use crate::context::Context;
+use crate::dashboard::narration::is_answer_revealed;
 use crate::key::half_width;
 use crate::symbols::Meaning;
 
@@ -21,6 +22,9 @@ pub fn asked<'l>(context: &Context<'_>, lesson: &'l Lesson, step: usize) -> Opti
 /// Whether the right option of a step may be told, once the learner has chosen one.
 #[must_use]
 pub fn is_revealed(context: &Context<'_>, lesson: &Lesson, step: usize) -> bool {
+    if lesson.is_timed() {
+        return is_answer_revealed(context, lesson, step);
+    }
     teaching::is_revealed(lesson, step)
         && (step != lesson.shown() || !awaits_trial(context, lesson))
 }
@@ -45,7 +49,7 @@ pub fn owes_correction(context: &Context<'_>, lesson: &Lesson) -> bool {
 /// The block of a step's text that its question stands before: the last one whose commands change
 /// something, or else the last one with commands. Earlier blocks set the scene, and later ones look
 /// at the result.
-pub(super) fn place(text: &[Node]) -> Option<usize> {
+pub(crate) fn place(text: &[Node]) -> Option<usize> {
     let commands = |node: &Node| match node {
         Node::CodeBlock(block) => commands_in_block(block),
         _ => Vec::new(),
@@ -90,7 +94,7 @@ pub fn is_answer_known(asked: &Asked<'_>) -> bool {
 pub fn verdict(context: &Context<'_>, asked: &Asked<'_>) -> Verdict {
     let because = context.read(&asked.predict.because).to_owned();
     let (title, meaning, text) = match asked.answer.filter(|_| is_answer_known(asked)) {
-        _ if !asked.is_revealed => return Verdict::Pending(context.text("lesson-noted")),
+        _ if !asked.is_revealed => return Verdict::Pending(noted(context)),
         None => return Verdict::Unjudged(because),
         Some(given) if given.is_right => ("lesson-right", Meaning::Good, because),
         Some(_) => {
@@ -99,4 +103,10 @@ pub fn verdict(context: &Context<'_>, asked: &Asked<'_>) -> Verdict {
         }
     };
     Verdict::Judged { title: context.text(title), meaning, text }
+}
+
+/// What is said while a prediction waits for its result.
+pub(crate) fn noted(context: &Context<'_>) -> String {
+    let is_timed = context.session().is_some_and(|session| session.lesson().is_timed());
+    context.text(if is_timed { "playback-noted" } else { "lesson-noted" })
 }

@@ -13,26 +13,12 @@ use crate::locale::{Locale, minutes_and_seconds};
 use crate::state::active_session::ActiveSession;
 use crate::text;
 
-/// These are no programs of the workstation, so that they work on nodes and in containers too, and
-/// leave nothing in the history that they cut.
+/// Taking back an action, or the undo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Travel {
     /// Without a reach it asks for one, unless that is evident.
     Undo(Option<Reach>),
     Redo,
-}
-
-impl Travel {
-    #[must_use]
-    pub fn of_line(line: &str) -> Option<Self> {
-        match Vec::from_iter(line.split_whitespace())[..] {
-            ["undo"] => Some(Self::Undo(None)),
-            ["undo", "last"] => Some(Self::Undo(Some(Reach::LastChange))),
-            ["undo", "all"] => Some(Self::Undo(Some(Reach::Setback))),
-            ["redo"] => Some(Self::Redo),
-            _ => None,
-        }
-    }
 }
 
 /// Of a command that was undone, so many columns are quoted.
@@ -77,6 +63,9 @@ pub fn travel(
         Travel::Undo(reach) => {
             let reach = reach.or_else(|| undo::evident_reach(session));
             let reach = reach.ok_or_else(|| locale.text("said-undo-how-far"))?;
+            if reach == Reach::LastChange && undo::is_last_change_teachers(session) {
+                return Err(locale.text("said-undo-teachers"));
+            }
             let undone = undo::undo(session, reach, redos).ok_or_else(|| match reach {
                 Reach::LastChange => locale.text("said-nothing-to-undo"),
                 Reach::Setback => locale.text("said-no-setback"),

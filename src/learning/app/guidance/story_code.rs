@@ -4,14 +4,14 @@ use std::ops::Range;
 
 use podlab_scenario::markdown::CodeBlock;
 
-use super::statements::Statement;
-use super::{node_shell, statements};
-use crate::action::{Action, View};
-use crate::keymap;
-use crate::screen_name::ScreenName;
+use super::node_shell;
+use super::statements::{self, Statement};
+use crate::command::table::{Entry, Scope};
+use crate::command::{Command, entries};
+use crate::view_name::View;
 
 /// In a story these are far more often signs of the shell, or numbers, than keys.
-const NO_KEYS: [&str; 3] = [">", "=", "!"];
+const NO_KEYS: [&str; 8] = [">", "=", "!", "<", "0", "9", ",", ";"];
 
 /// A command in a block of code, with its here-document.
 #[derive(Clone)]
@@ -65,7 +65,7 @@ pub fn is_inline_command(code: &str) -> bool {
 
 /// A key that a story names, such as `? x`, or a view, such as `? :storage`.
 pub struct NamedKey {
-    pub action: Action,
+    pub action: Command,
     /// The text id of what it does.
     pub hint: &'static str,
 }
@@ -73,15 +73,17 @@ pub struct NamedKey {
 pub fn named_key(code: &str) -> Option<NamedKey> {
     let (code, is_on_sheet) = code.strip_prefix("? ").map_or((code, false), |key| (key, true));
     if code == "?" && !is_on_sheet {
-        return Some(NamedKey { action: Action::LeaveShell, hint: "key-all" });
+        return Some(NamedKey { action: Command::KeySheet, hint: "key-all" });
     }
     if let Some(view) = code.strip_prefix(':').and_then(View::from_word) {
-        return Some(NamedKey { action: Action::View(view), hint: view.caption() });
+        return Some(NamedKey { action: Command::View(view), hint: view.caption() });
     }
 
-    let mut entries = keymap::on(ScreenName::Lesson).into_iter();
     let is_key = is_on_sheet || !NO_KEYS.contains(&code);
-    let entry = entries.find(|entry| is_key && entry.chord.caption() == code)?;
-    let is_move = keymap::topic_of(&entry.action) == keymap::Topic::Moving;
-    (!is_move).then_some(NamedKey { action: entry.action, hint: entry.hint })
+    let has_key = |entry: &&Entry| {
+        let mut keys = entry.keys.iter().filter(|binding| binding.scope == Scope::Sheet);
+        is_key && keys.any(|binding| binding.chord.caption() == code)
+    };
+    let entry = entries::all().iter().find(has_key).filter(|entry| !entry.command.is_move())?;
+    Some(NamedKey { action: entry.command.clone(), hint: entry.label })
 }

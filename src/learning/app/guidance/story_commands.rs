@@ -14,7 +14,7 @@ use podlab_terminal::{Command, Terminal};
 use super::background;
 use super::node_shell::{self, EXIT, NodeCommand};
 use super::statements::{self, Statement};
-use super::story::StepText;
+use super::step_text::StepText;
 use crate::context::Context;
 use crate::state::command_line;
 use crate::state::terminals::Terminals;

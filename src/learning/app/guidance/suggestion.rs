@@ -7,7 +7,6 @@ use podlab_scenario::script::has_word;
 use podlab_terminal::{ShellState, Terminal};
 
 use super::{instruction, node_shell, story_commands};
-use crate::action::Action;
 use crate::context::Context;
 use crate::key::KeyCode;
 use crate::state::command_line;
@@ -131,22 +130,22 @@ pub fn why_none(context: &Context<'_>) -> Option<String> {
     }))
 }
 
-/// What to type for an action that asks for a command of the story. `place` is the command that the
+/// What to type for a key that asks for a command of the story. `place` is the command that the
 /// key down has typed last.
-pub fn keys(action: &Action, place: &mut Option<usize>, context: &Context<'_>) -> Option<Vec<u8>> {
+pub fn keys(key: KeyCode, place: &mut Option<usize>, context: &Context<'_>) -> Option<Vec<u8>> {
     let last = place.take();
-    if matches!(action, Action::Key(key) if key.code == KeyCode::Right) {
+    if key == KeyCode::Right {
         return on_request(context).map(|rest| rest.replace(char::is_control, " ").into_bytes());
     }
 
     // Otherwise these keys move through the shell's history.
     let commands = story_commands::all(context);
-    *place = match (action, last) {
-        (Action::Down, Some(last)) => Some((last + 1).min(commands.len().checked_sub(1)?)),
-        (Action::Down, None) if !commands.is_empty() && typed(context)?.is_empty() => {
+    *place = match (key, last) {
+        (KeyCode::Down, Some(last)) => Some((last + 1).min(commands.len().checked_sub(1)?)),
+        (KeyCode::Down, None) if !commands.is_empty() && typed(context)?.is_empty() => {
             Some(story_commands::next(context, "").unwrap_or(0))
         }
-        (Action::Up, Some(last)) => last.checked_sub(1),
+        (KeyCode::Up, Some(last)) => last.checked_sub(1),
         _ => return None,
     };
 

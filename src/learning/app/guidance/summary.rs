@@ -10,22 +10,15 @@ use podlab_scenario::incident::IncidentName;
 use podlab_scenario::markdown::{self, Document, Kind, Node};
 use podlab_session::Branch;
 
-use crate::context::Context;
-use crate::lab::words;
+use crate::command::choice::SummaryChoice;
+use crate::context::{Context, Medium};
+use crate::outcome::words;
 use crate::state::active_session::ActiveSession;
-use crate::state::preferences::Keyboard;
 
 const TAKEAWAYS_MAX: usize = 3;
 const ROWS_MAX: usize = 3;
 /// Takeaways that podlab takes from a paragraph end before they are wider than this.
 const TAKEAWAY_COLUMNS_MAX: usize = 380;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
-    /// Shows the rest of the debrief, or the summary again.
-    ReadMore,
-    Dashboard,
-}
 
 /// A debrief in two parts, both Markdown.
 pub struct Debrief {
@@ -33,14 +26,15 @@ pub struct Debrief {
     pub rest: String,
 }
 
-/// Whether the lesson ends with a summary. An incident and a review card end with their solution, and
-/// scripted keys were written for the long ending.
+/// Whether the lesson ends with a summary. An incident and a review card end with their solution.
 #[must_use]
 pub fn is_shown(context: &Context<'_>) -> bool {
-    let has_reader = context.is_on_page() || context.preferences().keyboard != Keyboard::Script;
+    let has_reader = context.medium != Medium::Lines;
     context.session().is_some_and(|session| {
         let lesson = session.lesson();
-        has_reader && applies_to(lesson) && (context.is_on_page() || !lesson.is_sandbox())
+        has_reader
+            && applies_to(lesson)
+            && ((context.medium == Medium::Page) || !lesson.is_sandbox())
     })
 }
 
@@ -58,9 +52,9 @@ fn applies_to(lesson: &Lesson) -> bool {
 
 /// In the order of their numbers.
 #[must_use]
-pub fn choices(context: &Context<'_>) -> Vec<Choice> {
-    let dashboard = offers_dashboard(context).then_some(Choice::Dashboard);
-    [Choice::ReadMore].into_iter().chain(dashboard).collect()
+pub fn choices(context: &Context<'_>) -> Vec<SummaryChoice> {
+    let dashboard = offers_dashboard(context).then_some(SummaryChoice::Dashboard);
+    [SummaryChoice::ReadMore].into_iter().chain(dashboard).collect()
 }
 
 /// In a class the teacher decides what comes next, and a data centre has its own view.
@@ -81,7 +75,7 @@ fn is_whole_debrief_open(active: &ActiveSession) -> bool {
     active.view.reads_more_on == Some(Branch::of(&active.session))
 }
 
-impl Choice {
+impl SummaryChoice {
     #[must_use]
     pub fn label(self, context: &Context<'_>) -> String {
         context.text(match self {

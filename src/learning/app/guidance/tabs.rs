@@ -1,17 +1,19 @@
-//! Which views the header offers. `:` and the number keys reach all others.
+//! Which views the header offers. The menu reaches all others.
 
 use podlab_model::Kind;
+use podlab_scenario::experiment::has_results;
 use podlab_scenario::staging::{FirstView, Staging};
 use podlab_scenario::{Language, Lesson};
 
-use crate::action::View;
+use super::timed_event;
 use crate::context::Context;
-use crate::lab::lanes;
+use crate::screen_name::ScreenName;
 use crate::tab::Tab;
+use crate::view_name::{Topic, View};
 
 /// `has_side` says that the story has room beside it. The first is what the lesson itself shows.
 pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
-    if let Some(active) = context.active.filter(|active| crate::dashboard::is_shown(active)) {
+    if let Some(active) = context.active.filter(|_| context.is_sandbox()) {
         let lab = &active.view.lab;
         let has_steps = lab.programme().is_some_and(|timeline| !timeline.items.is_empty());
         let all = [
@@ -21,7 +23,6 @@ pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
             (Tab::Prevent, !has_steps || lab.plan().is_some()),
             (Tab::Source, has_steps),
             (Tab::Events, !has_steps),
-            (Tab::More, true),
             // The hall uses the tab key for its layers, so it comes last.
             (Tab::Hall, context.hall().is_some()),
         ];
@@ -36,16 +37,21 @@ pub fn offered(context: &Context<'_>, has_side: bool) -> Vec<Tab> {
         lesson.assessment().is_none() && !is_beginner || staged == Some(FirstView::Messages)
     });
 
+    // As in the lab, once there is something to show.
+    let has_failure = context.active.is_some_and(|active| active.view.lab.plan().is_some());
+    let has_timeline = context.active.is_some_and(|active| {
+        active.view.lab.timeline().is_some() && has_results(active.session.scenario())
+    });
+
     let all = [
         (Tab::Story, !has_side || !has_cluster),
         (Tab::Hall, has_cluster && context.hall().is_some()),
         (Tab::Cluster, has_cluster),
-        (
-            Tab::Requests,
-            context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())
-                || lanes::exist(context),
-        ),
+        (Tab::Requests, context.cluster().is_some_and(|it| has_cluster && !it.loads().is_empty())),
         (Tab::Messages, has_messages),
+        (Tab::Timeline, has_timeline || has_failure || timed_event::is_shown(context)),
+        (Tab::Results, has_timeline),
+        (Tab::Prevent, has_failure),
     ];
     all.into_iter().filter_map(|(tab, is_offered)| is_offered.then_some(tab)).collect()
 }
@@ -66,9 +72,9 @@ pub fn is_offered(context: &Context<'_>, tab: View, number: usize) -> bool {
         _ if lesson.assessment().is_some() && cluster.nodes().is_empty() => false,
         View::Topology => true,
         View::Table(_) | View::Events => track != Some("first-steps"),
-        View::Scheduler => track == Some("scheduling"),
-        View::Etcd => cluster.control_plane_nodes().len() > 1,
-        View::Quota => !context.objects(Kind::ResourceQuota).is_empty(),
+        View::Page(Topic::Scheduler) => track == Some("scheduling"),
+        View::Page(Topic::Etcd) => cluster.control_plane_nodes().len() > 1,
+        View::Page(Topic::Quota) => !context.objects(Kind::ResourceQuota).is_empty(),
         View::Load => !cluster.loads().is_empty(),
         _ => false,
     };
@@ -90,4 +96,32 @@ fn texts_so_far(lesson: &Lesson) -> impl Iterator<Item = &str> {
         .chain(lesson.is_finished().then_some(&spec.debrief))
         // The names that are looked for are English, whatever the learner reads.
         .map(|text| text.get(Language::English))
+}
+
+/// The tab that is shown. `None` for a view that has none.
+#[must_use]
+pub fn current(context: &Context<'_>, tabs: &[Tab]) -> Option<Tab> {
+    let tab = match context.sight.view {
+        None => return tabs.first().copied(),
+        Some(ScreenName::Timeline) => Tab::Timeline,
+        Some(ScreenName::Prevent) => return Some(Tab::Prevent),
+        Some(ScreenName::Results) => Tab::Results,
+        Some(ScreenName::Source) => Tab::Source,
+
+        Some(ScreenName::Events) => Tab::Events,
+        Some(ScreenName::Topology) => Tab::Cluster,
+        Some(ScreenName::Hall) => Tab::Hall,
+        Some(ScreenName::Load) => Tab::Requests,
+        Some(ScreenName::Trace) => Tab::Messages,
+        Some(_) => return None,
+    };
+    tabs.contains(&tab).then_some(tab)
+}
+
+/// The tab after the one that is shown.
+#[must_use]
+pub fn next(context: &Context<'_>, has_side: bool) -> Tab {
+    let tabs = offered(context, has_side);
+    let place = current(context, &tabs).and_then(|shown| tabs.iter().position(|tab| *tab == shown));
+    tabs[place.map_or(0, |place| (place + 1) % tabs.len())]
 }

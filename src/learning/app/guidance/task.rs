@@ -1,12 +1,12 @@
 //! What the learner has to do now: the task, what of it is met, and the first thing that is not.
 
-use podlab_scenario::GoalPart;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_scenario::{GoalState, Lesson, Unmet};
+use podlab_scenario::{GoalPart, GoalState, Lesson, Unmet};
 
-use super::{assessment, ending, instruction, pages, secrets, shortcut, unmet};
-use crate::action::Action;
+use super::{assessment, ending, instruction, pages, shortcut, unmet};
+use crate::command::Command;
 use crate::context::Context;
+use crate::secrets;
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 use crate::target::Seen;
@@ -26,7 +26,7 @@ pub enum Next {
     /// The first part that is not.
     Unmet(String),
     /// A key to press or a wait, and what a click on it does.
-    Advice(String, Meaning, Option<Action>),
+    Advice(String, Meaning, Option<Command>),
 }
 
 impl Task {
@@ -47,7 +47,7 @@ impl Task {
             };
         }
         if let Some((advice, meaning)) = seen.page_advice.clone() {
-            task.next = Next::Advice(advice, meaning, Some(Action::Enter));
+            task.next = Next::Advice(advice, meaning, Some(Command::Continue));
         }
         task.title = task.title.replace('`', "").replace('\n', " ").trim().to_owned();
         Some(task)
@@ -64,7 +64,7 @@ fn within_reach(context: &Context<'_>, seen: &Seen, task: Task) -> Task {
         // A countdown asks for nothing.
         Next::Nothing | Next::Unmet(_) | Next::Advice(_, Meaning::Busy, None) => None,
         Next::Advice(.., action) => {
-            instruction::way_back(context, seen, *action == Some(Action::Enter))
+            instruction::way_back(context, seen, *action == Some(Command::Continue))
         }
     };
     match way_back {
@@ -78,7 +78,7 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
     let advice = |meaning, action| {
         Next::Advice(instruction::text(context, lesson, true, must_read_on), meaning, action)
     };
-    let go_on = |meaning| advice(meaning, Some(Action::Enter));
+    let go_on = |meaning| advice(meaning, Some(Command::Continue));
 
     let Some(step) = lesson.scenario().spec().steps.get(index) else {
         let solved = ending::solved_sentence(context, lesson);
@@ -91,7 +91,7 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
         (None, None) => context.text("task-reading"),
     };
 
-    let undo = |text, meaning| Next::Advice(text, meaning, Some(Action::Undo));
+    let undo = |text, meaning| Next::Advice(text, meaning, Some(Command::Undo(None)));
     let (label, met, next) = if lesson.is_lost() {
         ("task-lost", Vec::new(), undo(context.text("lesson-do-undo"), Meaning::Bad))
     } else if let Some(deletion) = shortcut::deletion(context) {
@@ -113,7 +113,7 @@ fn of_step(context: &Context<'_>, lesson: &Lesson, must_read_on: bool) -> Task {
             Next::Advice(context.text("task-setting-up"), Meaning::Busy, None),
         )
     } else if let Some(wait) = shortcut::wait_sentence(context, "lesson-do-skip") {
-        ("task-task", Vec::new(), Next::Advice(wait, Meaning::Busy, Some(Action::Enter)))
+        ("task-task", Vec::new(), Next::Advice(wait, Meaning::Busy, Some(Command::Continue)))
     } else if lesson.awaits_check() {
         let check = context.text("pages-do-check-shell");
         ("task-task", Vec::new(), Next::Advice(check, Meaning::Key, None))
@@ -164,7 +164,7 @@ fn of_assessment(context: &Context<'_>, active: &ActiveSession, kind: Assessment
     let title = goal.map_or("", |(_, goal, _)| context.read(&goal.title));
     let way = assessment::way_to_host(lesson, active.task).map(|way| way.sentence(context));
     let next =
-        way.map_or(Next::Nothing, |way| Next::Advice(way, Meaning::Muted, Some(Action::Enter)));
+        way.map_or(Next::Nothing, |way| Next::Advice(way, Meaning::Muted, Some(Command::GoToHost)));
     Task { next, ..titled("task-exam", format!("{heading}  {title}")) }
 }
 

@@ -5,10 +5,10 @@ use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::goal::{self, FailedScript, check};
 use podlab_scenario::{GoalState, Lesson, Miss, Unmet};
 
-use super::secrets;
 use crate::context::Context;
 use crate::locale::minutes_and_seconds;
-use crate::wording::violation;
+use crate::outcome::violation;
+use crate::secrets;
 
 /// A rollout passes through states that last a second or two, and are no news.
 const SETTLING_TIME: SimDuration = SimDuration::from_secs(3);

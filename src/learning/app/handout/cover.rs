@@ -5,9 +5,9 @@ use std::sync::Arc;
 use podlab_scenario::{Scenario, Text};
 
 use super::Audience;
-use super::html::escaped;
 use super::teacher::labelled;
 use super::writer::Writer;
+use crate::text::escaped_html;
 
 /// That of the course, or else one made of those of the lessons. This is text, not HTML.
 pub(super) fn title(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
@@ -50,8 +50,8 @@ pub(super) fn page(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
         "<nav>\n<header><p class=\"eyebrow\">podlab · {}</p><h1>{}</h1><div class=\"summary\">{}</div>\
          <p class=\"facts\"><span>{}</span><span>{}</span></p></header>\n{}{}\
          <ol class=\"contents\">\n{entries}</ol>\n{}</nav>\n",
-        escaped(&writer.edition()),
-        escaped(&title(writer, lessons)),
+        escaped_html(&writer.edition()),
+        escaped_html(&title(writer, lessons)),
         writer.prose(&course.summary),
         writer.counted("handout-lessons", lessons.len() as u64),
         writer.counted("handout-minutes", minutes),

@@ -5,10 +5,10 @@ use podlab_scenario::Run;
 use podlab_scenario::schedule::Deed;
 
 use super::Audience;
-use super::html::escaped;
 use super::writer::Writer;
-use crate::lab::{report_file, results};
-use crate::outgoing::PrivateValues;
+use crate::outcome::{report_file, results};
+use crate::private_values::PrivateValues;
+use crate::text::escaped_html;
 
 const LINES_FOR_PREDICTION: usize = 3;
 
@@ -23,14 +23,21 @@ pub(super) fn timeline(writer: Writer<'_>, start: &Run) -> String {
     }
 
     let programme = Programme::of(start.lesson(), start.cluster());
-    let boxes = programme.items.iter().map(|item| {
+    // A check is the answer to the prediction before it.
+    let items = programme
+        .items
+        .iter()
+        .enumerate()
+        .filter(|(_, item)| !matches!(item.cue.deed, Deed::Check(_)));
+    let boxes = items.map(|(index, item)| {
         let target =
             if let Deed::Break(wanted) = &item.cue.deed { wanted.target.as_deref() } else { None };
         format!(
-            "<div class=\"box\"><h3>{}</h3><p>{} {}</p>{}</div>\n",
+            "<div class=\"box\"><h3>{} · {}</h3><p>{} {}</p>{}</div>\n",
+            programme.number_of(index),
             results::clock(item),
-            escaped(&private.hide(&results::title(locale, &programme, item))),
-            String::from_iter(target.map(|it| format!("<code>{}</code>", escaped(it)))),
+            escaped_html(&private.hide(&results::title(locale, &programme, item))),
+            String::from_iter(target.map(|it| format!("<code>{}</code>", escaped_html(it)))),
             writer.room("handout-prediction", LINES_FOR_PREDICTION),
         )
     });

@@ -1,18 +1,12 @@
 //! Writes HTML. What authors have written gets into a handout only through this file, as text.
 
-use crate::web::markup::{Node, Tag};
+use crate::markup::{Node, Tag};
+use crate::text::escaped_html;
 
 /// A block of code with more lines may be divided between two pages.
 const UNDIVIDED_LINES_MAX: usize = 14;
 /// A line of code with no more characters fits wherever it stands.
 const UNWRAPPED_LENGTH_MAX: usize = 72;
-
-/// For the contents of an element, or of an attribute in double quotes.
-pub fn escaped(text: &str) -> String {
-    let is_unprintable = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
-    let printable = text.replace('\r', "").replace(is_unprintable, "\u{fffd}");
-    html_escape::encode_double_quoted_attribute(&printable).into_owned()
-}
 
 /// A string of CSS, with its quotes.
 pub(super) fn css_string(text: &str) -> String {
@@ -34,8 +28,8 @@ pub(super) fn listing(code: &str) -> String {
 fn line_of_code(line: &str) -> String {
     let words =
         line.split(' ').map(|word| match line.len() > UNWRAPPED_LENGTH_MAX && word.contains('-') {
-            true => format!("<samp>{}</samp>", escaped(word)),
-            false => escaped(word),
+            true => format!("<samp>{}</samp>", escaped_html(word)),
+            false => escaped_html(word),
         });
     words.collect::<Vec<_>>().join(" ")
 }
@@ -46,7 +40,7 @@ pub(super) fn of_nodes(nodes: &[Node]) -> String {
 
 fn of_node(node: &Node) -> String {
     match node {
-        Node::Text(text) => escaped(text),
+        Node::Text(text) => escaped_html(text),
         Node::Element { tag: Tag::Br, .. } => "<br>".to_owned(),
         Node::Element { tag: Tag::Hr, .. } => "<hr>".to_owned(),
         Node::Element { tag, children } => {
@@ -62,7 +56,7 @@ fn of_node(node: &Node) -> String {
         }
         Node::Link { address, children } => link(address, children),
         Node::Image { source, description } => {
-            format!("<img src=\"{}\" alt=\"{}\">", escaped(source), escaped(description))
+            format!("<img src=\"{}\" alt=\"{}\">", escaped_html(source), escaped_html(description))
         }
         Node::Listing(code) => {
             let runs = code.lines.iter().map(|line| line.iter().map(|run| run.text.as_str()));
@@ -75,7 +69,7 @@ fn of_node(node: &Node) -> String {
 
 /// Nobody can click on paper, so the address is written out.
 fn link(address: &str, children: &[Node]) -> String {
-    let (words, address) = (of_nodes(children), escaped(address));
+    let (words, address) = (of_nodes(children), escaped_html(address));
     if words == address {
         return format!("<a href=\"{address}\">{words}</a>");
     }

@@ -8,12 +8,11 @@ use podlab_scenario::pages::{Document, PageKind, Pages};
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{Lesson, Scenario};
 
-use super::Audience;
-use super::Print;
-use super::html::escaped;
 use super::teacher::Notes;
 use super::walkthrough::Walkthrough;
 use super::writer::Writer;
+use super::{Audience, Print};
+use crate::text::escaped_html;
 
 const LINES_FOR_REASON: usize = 2;
 const LINES_FOR_TASK: usize = 3;
@@ -55,10 +54,12 @@ pub(super) fn article(writer: Writer<'_>, walk: &Walkthrough, place: Place) -> S
     html += &match (scenario.pages(), scenario.spec().assessment) {
         (Some(pages), _) => article.pages(pages),
         (None, Some(rules)) => article.assessment(rules.kind),
+        _ if scenario.spec().is_narrated() => article.narration(),
         _ if is_stepless(scenario) => article.figure(0, "handout-picture-of-start"),
         (None, None) => (0..walk.steps.len()).map(|step| article.step(step)).collect(),
     };
-    if is_experiment(scenario) {
+    let has_own_questions = scenario.spec().is_narrated() && article.notes.is_none();
+    if is_experiment(scenario) && !has_own_questions {
         html += &super::experiment::timeline(writer, &walk.start);
     }
     html.extend(article.notes.map(Notes::ending));
@@ -83,7 +84,7 @@ impl Article<'_> {
                 writer.counted("handout-pass-mark", rules.pass_mark.into()),
             ];
         }
-        facts.push(format!("<code>{}</code>", escaped(self.scenario.name())));
+        facts.push(format!("<code>{}</code>", escaped_html(self.scenario.name())));
         let facts: String = facts.iter().map(|fact| format!("<span>{fact}</span>")).collect();
 
         // An exam is handed in by itself.
@@ -91,17 +92,24 @@ impl Article<'_> {
         format!(
             "<header><p class=\"eyebrow\">{eyebrow} · {}</p><h1>{}</h1>\
              <div class=\"summary\">{}</div><p class=\"facts\">{facts}</p></header>\n{}",
-            escaped(&writer.edition()),
+            escaped_html(&writer.edition()),
             writer.inline(&spec.title),
             writer.prose(&spec.summary),
             if has_blanks { writer.name_and_date() } else { String::new() },
         )
     }
 
+    fn narration(&mut self) -> String {
+        let start = self.figure(0, "handout-picture-of-start");
+        start + &String::from_iter((0..self.spec.steps.len()).map(|step| self.step(step)))
+    }
+
     fn step(&mut self, index: usize) -> String {
         let (writer, step) = (self.writer, &self.spec.steps[index]);
         let mut html = format!("<h2>{} {}</h2>\n", writer.word("lesson-step"), index + 1);
-        html += &self.figure(index, "handout-picture-of-step");
+        if step.entry.is_none() {
+            html += &self.figure(index, "handout-picture-of-step");
+        }
         html += &writer.prose(&step.say);
         if podlab_scenario::board::step_of(self.scenario) == Some(index) {
             html += &format!("<h3>{}</h3>\n", writer.word("board-requirements"));
@@ -232,7 +240,10 @@ impl Article<'_> {
                 PageKind::Step(number) => format!("{} {number}", writer.word("lesson-step")),
                 _ => writer.word("pages-intro"),
             };
-            html += &format!("<section>\n<h2>{label} <span>{}</span></h2>\n", escaped(&page.title));
+            html += &format!(
+                "<section>\n<h2>{label} <span>{}</span></h2>\n",
+                escaped_html(&page.title)
+            );
             html += &self.document(page.document());
 
             // Many such scenarios begin with an empty cluster, or are not about one.

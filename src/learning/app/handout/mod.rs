@@ -28,13 +28,14 @@ use podlab_scenario::course::Course;
 use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::{LanguageTag, RunError, Scenario};
 
-use crate::context::Context;
+use crate::context::{Context, Medium};
 use crate::locale::Locale;
 use crate::picture::look::Look;
-use crate::screen_name::ScreenName;
+use crate::screen_name::{ScreenName, Sight};
 use crate::state::lesson_list::LessonList;
 use crate::symbols::{Glyphs, Symbols};
-use html::{css_string, escaped};
+use crate::text::escaped_html;
+use html::css_string;
 use walkthrough::Walkthrough;
 use writer::Writer;
 
@@ -56,8 +57,6 @@ pub type Printer = fn(&Picture, &Look<'_>) -> Print;
 #[derive(PartialEq)]
 pub struct Print {
     pub svg: String,
-    /// The sentence below the picture, if it tells of trouble.
-    pub headline: String,
     /// The marks of its Pods.
     pub marks: Vec<Mark>,
     /// Whether there was too much to draw, so that most of it is only counted.
@@ -103,6 +102,9 @@ pub fn handout(
         active: None,
         class: None,
         front: ScreenName::Lesson,
+        sight: Sight::default(),
+        rows: 0,
+        medium: Medium::Lines,
     };
     let writer = Writer { context: &context, audience, printer };
 
@@ -146,7 +148,7 @@ fn head(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
     }
 
     if lessons.iter().any(|it| is_experiment(it)) {
-        pages += crate::lab::report_file::STYLE;
+        pages += crate::outcome::report_file::STYLE;
     }
 
     format!(
@@ -154,6 +156,6 @@ fn head(writer: Writer<'_>, lessons: &[Arc<Scenario>]) -> String {
          <meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <title>{}</title>\n<style>\n{STYLE}{pages}</style>\n</head>\n",
-        escaped(&title)
+        escaped_html(&title)
     )
 }

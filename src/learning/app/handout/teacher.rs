@@ -6,9 +6,10 @@ use podlab_scenario::teaching::Asked;
 use podlab_scenario::typed_solution::typed;
 use podlab_scenario::{Command, GoalState, notes};
 
-use super::html::{escaped, listing};
+use super::html::listing;
 use super::walkthrough::{Walkthrough, is_change};
 use super::writer::Writer;
+use crate::text::escaped_html;
 
 /// Nobody plans for a shorter wait.
 const NOTABLE_WAIT: SimDuration = SimDuration::from_secs(10);
@@ -33,7 +34,7 @@ impl<'n> Notes<'n> {
     pub(super) fn fold(self, summary: &str, contents: &str) -> String {
         match summary {
             "" => self.note("pages-details", contents),
-            _ => labelled(&escaped(summary), contents),
+            _ => labelled(&escaped_html(summary), contents),
         }
     }
 
@@ -120,7 +121,7 @@ impl<'n> Notes<'n> {
 
         let mistakes = spec.wrong.iter().map(|wrong| {
             let contents = commands(self.difference(&wrong.run)) + &writer.prose(&wrong.because);
-            labelled(&escaped(&wrong.name.replace('-', " ")), &contents)
+            labelled(&escaped_html(&wrong.name.replace('-', " ")), &contents)
         });
 
         // The first solution is told step by step, or in the explanations of the tasks.
@@ -130,7 +131,7 @@ impl<'n> Notes<'n> {
         let is_told = spec.assessment.is_none() || spec.steps.iter().all(is_explained);
         let solutions = spec.solutions.iter().skip(usize::from(is_told)).map(|solution| {
             let entries = if is_told { self.difference(&solution.run) } else { &solution.run };
-            labelled(&escaped(&solution.name.replace('-', " ")), &commands(entries))
+            labelled(&escaped_html(&solution.name.replace('-', " ")), &commands(entries))
         });
 
         let solutions_heading =

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{Seed, SimDuration};
 use podlab_model::Kind;
 use podlab_picture::{Options, Picture};
-use podlab_scenario::format::WAIT_FOR_STEP;
+use podlab_scenario::format::{Step, WAIT_FOR_STEP};
 use podlab_scenario::staging::{ObjectName, Staging};
 use podlab_scenario::{Command, Run, RunError, Scenario};
 
@@ -68,7 +68,12 @@ impl Walkthrough {
     }
 
     fn begin(run: Run, seed: Seed, audience: Audience) -> Self {
-        let steps = run.lesson().steps().iter().map(|_| Visit::default()).collect();
+        // A timeline plays its solutions by itself.
+        let visit = |step: &Step| match step.entry {
+            Some(_) => Visit { picture: None, entries: step.solution.clone() },
+            None => Visit::default(),
+        };
+        let steps = run.scenario().spec().steps.iter().map(visit).collect();
         let mut walk = Self { start: run.clone(), run, steps, end: None, seed, audience, begun: 0 };
         walk.look();
         walk

@@ -4,13 +4,12 @@ use podlab_engine::SimTime;
 use podlab_picture::Picture;
 use podlab_scenario::Text;
 
-use super::Print;
-use super::html::{self, escaped};
-use super::{Audience, Printer};
+use super::{Audience, Print, Printer, html};
 use crate::context::Context;
 use crate::picture::legend;
 use crate::picture::look::{Look, Vocabulary};
 use crate::state::preferences::Motion;
+use crate::text::escaped_html;
 use crate::web::markdown::Reader;
 
 #[derive(Clone, Copy)]
@@ -22,15 +21,15 @@ pub(super) struct Writer<'w> {
 
 impl Writer<'_> {
     pub(super) fn word(self, id: &str) -> String {
-        escaped(&self.context.text(id))
+        escaped_html(&self.context.text(id))
     }
 
     pub(super) fn sentence(self, id: &str, values: &[(&'static str, &str)]) -> String {
-        escaped(&self.context.sentence(id, values))
+        escaped_html(&self.context.sentence(id, values))
     }
 
     pub(super) fn counted(self, id: &str, count: u64) -> String {
-        escaped(&self.context.locale.with(id, &[("count", count.into())]))
+        escaped_html(&self.context.locale.with(id, &[("count", count.into())]))
     }
 
     /// Whom the handout is for. This is text, not HTML.
@@ -95,6 +94,9 @@ impl Writer<'_> {
             zero,
             chosen: None,
             changes: Vec::new(),
+            countdowns: Vec::new(),
+            has_headline: true,
+            problem: None,
         };
         (self.printer)(picture, &look)
     }
@@ -103,13 +105,12 @@ impl Writer<'_> {
     pub(super) fn figure(self, print: &Print, caption: &str) -> String {
         let marks = legend::of_marks(self.context, &print.marks);
         let legend: String =
-            marks.iter().map(|it| format!("<span>{}</span>", escaped(it))).collect();
+            marks.iter().map(|it| format!("<span>{}</span>", escaped_html(it))).collect();
         format!(
-            "<figure>{}<figcaption><span><b>{}</b> {}</span><span class=\"legend\">{legend}</span>\
+            "<figure>{}<figcaption><span><b>{}</b></span><span class=\"legend\">{legend}</span>\
              </figcaption></figure>\n",
             print.svg,
             self.word(caption),
-            escaped(&print.headline),
         )
     }
 }

@@ -4,33 +4,18 @@ use podlab_lab::board::{Board, Breach, Tried};
 use podlab_lab::{Figure, Verdict};
 use podlab_scenario::board::{self, Challenge};
 use podlab_scenario::format::Expectation;
-use podlab_scenario::pages::PageAction;
+use podlab_scenario::format::Operator;
 use podlab_scenario::{Lesson, Scenario, failure, markdown};
 use podlab_session::Session;
 
-use super::pane::{LabBlock, Offer, Pane, RowLook};
-use super::report::{self, Report, Sentence};
-use super::words;
 use crate::context::Context;
 use crate::locale::Locale;
+use crate::markup::lab_pane::{LabBlock, Offer, Pane, RowLook};
+use crate::outcome::report::{self, Report, Sentence};
+use crate::outcome::{verdict, words};
 use crate::state::active_session::ActiveSession;
+use crate::state::lab::board_view::{BoardCommand, is_won};
 use crate::symbols::Meaning;
-
-#[derive(Default)]
-pub struct BoardView {
-    /// Whether it is in the place of the account.
-    pub(super) is_shown: bool,
-    /// The row whose account is unfolded.
-    chosen: Option<usize>,
-    /// How many checks have opened it.
-    announced: Option<usize>,
-}
-
-#[derive(Clone, Copy)]
-pub enum BoardCommand {
-    Check,
-    Unfold(Option<usize>),
-}
 
 /// One failure of the board, in words.
 struct Row<'l> {
@@ -42,76 +27,9 @@ struct Row<'l> {
     tried: Option<&'l Tried>,
 }
 
-impl BoardView {
-    /// Whether the board should open now, because a check has been asked for.
-    pub(super) fn take_announcement(&mut self, session: &Session) -> bool {
-        let count = board::check_count(session.present_lesson());
-        let is_new = self.announced.replace(count).is_some_and(|known| known < count);
-        if is_new {
-            (self.is_shown, self.chosen) = (true, None);
-        }
-        is_new
-    }
-
-    pub(super) fn execute(&mut self, session: &mut Session, command: BoardCommand) {
-        match command {
-            BoardCommand::Check => {
-                session.submit(PageAction::Check.to_input());
-                session.pace_mut().resume();
-            }
-            BoardCommand::Unfold(row) => self.chosen = row,
-        }
-    }
-
-    /// Unfolds a row, or folds it again.
-    #[must_use]
-    pub fn toggle(&self, row: usize) -> BoardCommand {
-        BoardCommand::Unfold((self.chosen != Some(row)).then_some(row))
-    }
-
-    /// Goes to the next row or the one before. Beyond the ends, all are folded.
-    #[must_use]
-    pub fn turn(&self, session: &Session, is_forward: bool) -> BoardCommand {
-        let count = row_count(session);
-        let row = match is_forward {
-            true => Some(self.chosen.map_or(0, |row| row + 1)),
-            false => self.chosen.unwrap_or(count).checked_sub(1),
-        };
-        BoardCommand::Unfold(row.filter(|row| *row < count))
-    }
-
-    /// Enter goes back to all rows, and there checks again if that may tell something new.
-    #[must_use]
-    pub fn on_enter(&self, session: &Session) -> Option<BoardCommand> {
-        let lesson = session.present_lesson();
-        if self.chosen.is_some() {
-            return Some(BoardCommand::Unfold(None));
-        }
-        let is_due = match board::is_checking(lesson) {
-            true => session.pace().is_paused(),
-            false => !is_won(lesson),
-        };
-        is_due.then_some(BoardCommand::Check)
-    }
-}
-
 #[must_use]
-pub fn shown(active: &ActiveSession) -> Option<&BoardView> {
-    Some(&active.view.lab.board).filter(|it| it.is_shown)
-}
-
-#[must_use]
-pub fn row_count(session: &Session) -> usize {
-    board::challenges(session.scenario()).count()
-}
-
-#[must_use]
-pub fn is_won(lesson: &Lesson) -> bool {
-    board::step_of(lesson.scenario()).is_some_and(|step| step < lesson.current())
-}
-
-#[must_use]
-pub(crate) fn pane(context: &Context<'_>, active: &ActiveSession, view: &BoardView) -> Pane {
+pub fn pane(context: &Context<'_>, active: &ActiveSession) -> Pane {
+    let view = &active.view.lab.board;
     let (locale, session) = (context.locale, &active.session);
     let lesson = session.lesson();
     let is_checking = board::is_checking(lesson);
@@ -174,7 +92,7 @@ fn account(
     first_index: usize,
 ) -> Vec<LabBlock> {
     let mut report = Report::new(context.locale, Some(&tried.plan), &tried.account);
-    let verdicts = tried.verdicts.iter().map(|it| super::verdict::sentence(context.locale, it));
+    let verdicts = tried.verdicts.iter().map(|it| verdict::sentence(context.locale, it));
     report.verdicts = verdicts.collect();
 
     let mut blocks = LabBlock::of_report(context, session, report, first_index);
@@ -234,7 +152,13 @@ pub fn requirements(locale: &Locale, scenario: &Scenario) -> String {
 fn limits(locale: &Locale, expect: &Expectation) -> Vec<String> {
     let limit = |verdict: &Verdict| {
         let value = verdict.expected.to_string();
-        match (verdict.cost, verdict.expected) {
+        match (verdict.cost, &verdict.expected) {
+            (cost, Figure::Amount(_) | Figure::Share(_) | Figure::Millis(_))
+                if verdict.operator != Operator::AtMost =>
+            {
+                format!("{cost}: {} {value}", verdict.operator)
+            }
+            (cost, _) if verdict.operator == Operator::NotEqual => format!("{cost}: != {value}"),
             ("requestsLost", Figure::Amount(0)) => locale.text("board-limit-no-failed-request"),
             ("dataLost", Figure::Flag(false)) => locale.text("board-limit-no-data-loss"),
             ("checkFailed", Figure::Flag(false)) => locale.text("board-limit-command"),
@@ -275,11 +199,13 @@ fn rows<'l>(locale: &Locale, lesson: &'l Lesson) -> Vec<Row<'l>> {
 /// A learner has not read the file, so the usual costs are told without the names of its fields.
 fn reason(locale: &Locale, verdict: &Verdict) -> String {
     let id = format!("board-missed-{}", verdict.cost);
-    match (verdict.expected, verdict.measured) {
-        (Figure::Amount(limit), Ok(Figure::Amount(amount))) if locale.has(&id) => {
+    match (&verdict.expected, &verdict.measured) {
+        (&Figure::Amount(limit), &Ok(Figure::Amount(amount)))
+            if locale.has(&id) && verdict.operator == Operator::AtMost =>
+        {
             locale.with(&id, &[("amount", amount.into()), ("limit", limit.into())])
         }
-        _ => super::verdict::sentence(locale, verdict).text,
+        _ => verdict::sentence(locale, verdict).text,
     }
 }
 

@@ -4,20 +4,13 @@ use podlab_lab::{Fact, LabError, Programme, saved_steps, variant};
 use podlab_scenario::bundle::references;
 use podlab_session::past::Past;
 
-use super::chart::Chart;
-use super::state::Lab;
-use super::{draft, report_file};
 use crate::locale::Locale;
-use crate::outgoing::{FileCheck, OutgoingFile, PrivateValues, SaveFolder};
+use crate::outcome::chart::Chart;
+use crate::outcome::report_file;
+use crate::outgoing::{FileCheck, OutgoingFile, SaveFolder};
+use crate::private_values::PrivateValues;
 use crate::state::active_session::ActiveSession;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Saved {
-    Experiment,
-    Report,
-    /// All that the user has done, as the timeline of an experiment.
-    Steps,
-}
+use crate::state::lab::{Lab, Saved, draft};
 
 /// The experiment that `again`, `save` and `report` apply to. `None` if they apply to the user's last
 /// failure, as they do wherever no timeline is played.

@@ -14,11 +14,11 @@ use podlab_session::past::Past;
 use podlab_session::recording::typed_lines;
 
 use super::Consent;
-use super::parts::documents_in;
-use super::search::has_words;
-use super::values::{Material, PrivateValues, own_files};
-use crate::lab::draft;
-use crate::lab::report_file::Page;
+use crate::outcome::report_file::Page;
+use crate::private_values::parts::documents_in;
+use crate::private_values::search::has_words;
+use crate::private_values::{Material, PrivateValues, own_files};
+use crate::state::lab::draft;
 use crate::state::origin::Origin;
 
 const PLACEHOLDER_HEADING: &str = "\

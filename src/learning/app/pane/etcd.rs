@@ -6,8 +6,8 @@ use podlab_model::{Kind, Meta, Resource, time};
 use podlab_session::{Cluster, ControlPlaneNode, ControlPlaneProblem, Payload};
 
 use crate::context::Context;
+use crate::remark::Field;
 use crate::symbols::Meaning;
-use crate::web::board::Field;
 use crate::wording::control_plane_problem;
 
 /// The number of log entries shown.
@@ -99,7 +99,7 @@ pub fn servers(context: &Context<'_>, cluster: &Cluster) -> Vec<[Field; 4]> {
 
         // Versions matter only in a scenario that names one.
         let version = match cluster.spec().version {
-            Some(_) => format!("{}  ", node.server_version()),
+            Some(_) => node.server_version().to_string(),
             None => String::new(),
         };
         [
@@ -150,7 +150,7 @@ pub fn log(context: &Context<'_>, control_plane: &ControlPlaneNode) -> Vec<[Fiel
             Payload::Command(command) => command.summary().replace("/registry/", ""),
             Payload::Configuration { .. } => context.text("etcd-entry-members"),
         };
-        let place = format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term);
+        let place = format!("{symbol} {} t{}", entry.index, entry.term);
         rows.push([Field::muted(place), Field::new(text, meaning)]);
     }
     rows

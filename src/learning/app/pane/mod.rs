@@ -9,6 +9,8 @@ pub mod home;
 pub mod load;
 pub mod network;
 pub mod quota;
+pub mod reference;
+pub mod room_answers;
 pub mod selection;
 pub mod storage;
 pub mod termination;

@@ -5,6 +5,7 @@ use podlab_model::ObjectKey;
 use podlab_scenario::Scenario;
 use podlab_scenario::course::Course;
 
+use super::phrase::Phrase;
 use crate::locale::Locale;
 use crate::state::preferences::Motion;
 use crate::symbols::Symbols;
@@ -21,6 +22,24 @@ pub struct Look<'a> {
     /// What the learner has selected.
     pub chosen: Option<&'a TopologyItem>,
     pub changes: Vec<RecentChange>,
+    pub countdowns: Vec<Countdown>,
+    /// Whether its last row tells the news. A status below it would say the same.
+    pub has_headline: bool,
+    /// The status in one line, which takes the place of the news.
+    pub problem: Option<Phrase>,
+}
+
+impl Look<'_> {
+    pub fn countdown(&self, key: &ObjectKey) -> Option<Phrase> {
+        let countdown = self.countdowns.iter().find(|countdown| countdown.object == *key)?;
+        Some(countdown.words.clone())
+    }
+}
+
+/// What a Pod or a node is waiting for, such as `SIGKILL in 12s`.
+pub struct Countdown {
+    pub object: ObjectKey,
+    pub words: Phrase,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

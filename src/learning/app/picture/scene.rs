@@ -1,5 +1,6 @@
 //! What the picture of a session shows, and what it keeps secret at this step.
 
+use podlab_engine::SimDuration;
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 use podlab_picture::workload::Denial;
 use podlab_picture::{Options, Picture, Show};
@@ -7,13 +8,15 @@ use podlab_scenario::Scenario;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::failure::{Cost, Target};
 use podlab_scenario::markdown::Node;
+use podlab_scenario::schedule::Deed;
 use podlab_scenario::staging::{self, Detail, ObjectName, Staging};
 use podlab_session::{Cluster, RolloutStatus, Session};
 
 use super::echo;
 use super::look::{Look, Vocabulary};
 use crate::context::Context;
-use crate::guidance::{assessment, secrets, timed_event};
+use crate::screen_name::ScreenName;
+use crate::secrets;
 use crate::topology_item::TopologyItem;
 
 /// Among more Pods, those that the goal names are not looked for.
@@ -29,6 +32,10 @@ pub fn picture(
     if let Some(TopologyItem::Pod(key)) = chosen {
         options.kept.insert(0, key.clone());
         options.show.ruler |= key.kind == Kind::Pod;
+    }
+    if let Some(TopologyItem::Node(name)) = chosen {
+        options.show.meters |= !options.symptoms_only
+            && session.cluster().control_plane_nodes().iter().all(|master| master.name != *name);
     }
     let mut picture = match context.active {
         Some(active) => {
@@ -67,6 +74,9 @@ pub fn look<'a>(context: &Context<'a>, session: &Session) -> Look<'a> {
         zero: session.cluster_arrived_at(),
         chosen: None,
         changes: Vec::new(),
+        countdowns: Vec::new(),
+        has_headline: true,
+        problem: None,
     }
 }
 
@@ -76,7 +86,7 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     let staging = Staging::of(session.scenario(), lesson.shown()).unwrap_or(&unstaged);
     let keys = |names: &[ObjectName]| names.iter().map(|name| name.0.clone()).collect();
 
-    let is_exam = assessment::running(session) == Some(AssessmentKind::Exam);
+    let is_exam = secrets::running_assessment(session) == Some(AssessmentKind::Exam);
     let subject = match &staging.subject {
         _ if is_exam => Vec::new(),
         Some(names) => keys(names),
@@ -103,9 +113,10 @@ pub fn options(context: &Context<'_>, session: &Session) -> Options {
     if is_exam {
         turn_to_task(context, session, &mut options);
     }
-    // There the page stands for the terminal's dashboard.
-    options.show.overview |=
-        context.is_on_page() && context.active.is_some() && lesson.is_sandbox();
+    if context.active.is_some() && lesson.is_sandbox() {
+        (options.show.overview, options.show.ruler) = (true, true);
+        options.show.calls = podlab_lab::is_small(session.cluster());
+    }
     turn_to_failure(context, session, &mut options);
     options
 }
@@ -130,9 +141,9 @@ fn turn_to_task(context: &Context<'_>, session: &Session, options: &mut Options)
 /// Beside the status or the result of a failure, the picture is about its target.
 fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Options) {
     let lab = context.active.map(|active| &active.view.lab);
-    let lab = lab.filter(|lab| {
-        lab.shown.is_some()
-            || timed_event::shows_own_failure(context)
+    let lab = lab.filter(|_| {
+        context.front == ScreenName::Failures
+            || shows_own_failure(context)
             || session.lesson().is_sandbox()
     });
     let Some(plan) = lab.and_then(|lab| lab.plan()) else { return };
@@ -140,8 +151,8 @@ fn turn_to_failure(context: &Context<'_>, session: &Session, options: &mut Optio
         return;
     }
 
-    // Only the page has room for the rest of the cluster.
-    options.show.overview &= context.is_on_page();
+    // In a lesson, the target needs the room.
+    options.show.overview &= session.lesson().is_sandbox();
     options.kept.append(&mut options.subject);
     options.subject.extend(plan.site.focus());
     match plan.failure.target {
@@ -190,5 +201,24 @@ pub(crate) fn show_for(track: &str) -> Show {
         "control-plane" => &[Detail::ControlPlane],
         "shutdown" => &[Detail::Ruler],
         _ => &[],
+    })
+}
+
+/// The status stays this long after the result of the learner's failure has become final.
+pub(crate) const LINGERING: SimDuration = SimDuration::from_secs(30);
+
+/// Whether a lesson shows the status and the chart for a failure that the learner has injected.
+pub(crate) fn shows_own_failure(context: &Context<'_>) -> bool {
+    context.active.is_some_and(|active| {
+        let (lab, session) = (&active.view.lab, &active.session);
+        // The lesson's own commands are recorded too from then on, and some of them delete Pods.
+        let is_injected = |item: &&podlab_lab::Item| {
+            matches!(item.cue.deed, Deed::Fault(_)) || item.plan().is_some()
+        };
+        let is_recent = |item: &podlab_lab::Item| {
+            item.closed_at().is_none_or(|at| session.now() < at + LINGERING)
+        };
+        !session.lesson().is_sandbox()
+            && lab.live.actions().rfind(is_injected).is_some_and(is_recent)
     })
 }

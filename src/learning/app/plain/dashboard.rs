@@ -10,8 +10,8 @@ use crate::dashboard::history::History;
 use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
 use crate::dashboard::{actions, chart, fixes, panel, repair};
-use crate::lab::time_chart::{Look, Piece, Row, TimeChart};
 use crate::locale::minutes_and_seconds;
+use crate::outcome::time_chart::{Look, Piece, Row, TimeChart};
 
 /// The width decides how exact the times are.
 const CHART_COLUMNS: usize = 200;

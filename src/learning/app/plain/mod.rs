@@ -2,6 +2,7 @@
 
 pub mod block;
 pub mod dashboard;
+pub mod history;
 pub mod pages;
 pub mod picture;
 pub mod story;

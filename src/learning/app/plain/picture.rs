@@ -4,6 +4,8 @@ use podlab_picture::Picture;
 
 use super::block::Block;
 use crate::context::Context;
+use crate::dashboard::status;
+use crate::picture::look::Look;
 use crate::picture::reading::paragraphs;
 use crate::picture::scene;
 
@@ -11,6 +13,7 @@ use crate::picture::scene;
 pub fn read_out(context: &Context<'_>) -> Vec<Block> {
     let Some(session) = context.session() else { return Vec::new() };
     let picture = Picture::of(session.cluster(), &scene::options(context, session));
-    let paragraphs = paragraphs(&picture, &scene::look(context, session));
+    let problem = status::in_one_line(context, &picture);
+    let paragraphs = paragraphs(&picture, &Look { problem, ..scene::look(context, session) });
     paragraphs.into_iter().map(Block::Text).collect()
 }

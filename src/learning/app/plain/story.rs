@@ -1,23 +1,26 @@
 //! The list of lessons and the story of a lesson, as blocks of the plain mode.
 
+use crate::dashboard::narration;
 use std::ops::Range;
 
-use podlab_classroom::handout::is_withheld;
+use podlab_classroom::handout::{is_solution_withheld, is_withheld};
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::teaching::Asked;
-use podlab_scenario::{GoalState, Lesson, Miss, Scenario};
+use podlab_scenario::{GoalState, Lesson, Miss, Scenario, SolutionState};
 
 use super::block::{AnswerOption, Block, LessonEntry, from_markdown, from_nodes};
 use super::{pages, tasks};
 use crate::context::Context;
-use crate::guidance::ending::solved_sentence;
-use crate::guidance::story::StepText;
-use crate::guidance::{assessment, ending, obstacle, question, story, summary, unmet};
+use crate::guidance::ending::{self, solved_sentence};
+use crate::guidance::step_text::StepText;
+use crate::guidance::{assessment, question, summary, timed_goal, unmet};
 use crate::lab::board;
 use crate::pane::home::other_entries::OtherEntries;
 use crate::pane::home::rows::heading_title;
 use crate::pane::home::search::searched_text;
 use crate::state::course;
+use crate::story;
+use crate::why::obstacle;
 
 /// A part of the story that is printed once. The first number is the index of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +38,7 @@ pub enum Part {
     Next(usize),
     Challenge,
     Hint(usize, usize),
+    Solution(usize),
     BlockedRollout(usize),
     Reached(usize),
     Missed(usize),
@@ -53,6 +57,24 @@ pub enum Part {
     /// In a class: an exam is handed in, and its report waits for the teacher.
     Withheld,
     Report,
+}
+
+impl Part {
+    /// The step to which it belongs, if it is a part that the step of a timeline can have.
+    pub(crate) fn step(self) -> Option<usize> {
+        match self {
+            Self::Step(step)
+            | Self::Options(step)
+            | Self::Trial(step)
+            | Self::Noted(step)
+            | Self::Explanation(step)
+            | Self::Goal(step)
+            | Self::Hint(step, _)
+            | Self::Solution(step)
+            | Self::Missed(step) => Some(step),
+            _ => None,
+        }
+    }
 }
 
 /// The parts of the story so far, in order.
@@ -78,15 +100,23 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
         return parts;
     }
 
-    parts.extend(
-        story::parts(context, lesson)
-            .into_iter()
-            .flat_map(|part| printed_as(part, lesson, context)),
-    );
+    // The steps of a timeline are printed between its results.
+    if !lesson.is_timed() {
+        parts.extend(told_parts(context, lesson));
+    }
     for (index, set_up) in lesson.set_ups().iter().enumerate() {
         let has_ended = set_up.exit_code.is_some();
         parts.push(if has_ended { Part::SetUpEnded(index) } else { Part::SetUp(index) });
     }
+
+    parts
+}
+
+/// The parts of the steps so far, in order.
+pub(crate) fn told_parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
+    let spec = lesson.scenario().spec();
+    let all = story::parts(context, lesson).into_iter();
+    let mut parts = Vec::from_iter(all.flat_map(|part| printed_as(part, lesson, context)));
 
     // In a class, these texts are withheld at first, and are printed once the server sends them.
     parts.retain(|part| match *part {
@@ -94,6 +124,7 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
             !spec.steps[step].predict.iter().any(|question| is_withheld(&question.because))
         }
         Part::Hint(step, hint) => !is_withheld(&lesson.steps()[step].hints[hint]),
+        Part::Solution(step) => !is_solution_withheld(&spec.steps[step].solution),
         Part::Mistake(index) => !is_withheld(&spec.wrong[index].because),
         Part::Debrief => !is_withheld(&spec.debrief),
         _ => true,
@@ -105,12 +136,13 @@ pub fn parts(context: &Context<'_>, lesson: &Lesson) -> Vec<Part> {
 fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Part> {
     let task = |step| {
         let task = if lesson.next_action().is_some() { Part::Next(step) } else { Part::Goal(step) };
-        (step == lesson.shown()).then_some(task)
+        (step == lesson.shown() && !lesson.is_timed()).then_some(task)
     };
 
     match part {
         story::Part::Step { step } => {
-            let is_reached = step < lesson.current() && !lesson.is_skipped(step);
+            let is_reached =
+                step < lesson.current() && !lesson.is_skipped(step) && !lesson.is_timed();
             let has_question = lesson.scenario().spec().steps[step].predict.is_some();
             let mut parts = vec![Part::Step(step)];
             parts.extend(is_reached.then_some(Part::Reached(step)));
@@ -129,6 +161,8 @@ fn printed_as(part: story::Part, lesson: &Lesson, context: &Context<'_>) -> Vec<
         story::Part::Challenge { .. } => vec![Part::Challenge],
         story::Part::BlockedRollout => vec![Part::BlockedRollout(lesson.shown())],
         story::Part::Hint { step, index } => vec![Part::Hint(step, index)],
+        story::Part::Goal { step } => vec![Part::Goal(step)],
+        story::Part::Solution { step } => vec![Part::Solution(step)],
         story::Part::LostGoal { step } => vec![Part::Missed(step)],
         story::Part::Mistake { index } => vec![Part::Mistake(index)],
         story::Part::Debrief => vec![Part::Debrief],
@@ -154,12 +188,16 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
         Part::SetUp(_) => vec![Block::Text(context.text("pages-plain-setting-up"))],
         Part::SetUpEnded(index) => vec![pages::set_up_ended(context, &lesson.set_ups()[index])],
         Part::Title => section(context.read(&spec.title).to_owned(), &context.text("plain-lesson")),
-        Part::Step(step) if lesson.is_sandbox() => {
+        Part::Step(step) if lesson.is_sandbox() && !lesson.is_timed() => {
             from_nodes(&StepText::of(context, &spec.steps[step]).opening())
         }
         Part::Step(step) => {
-            let heading =
-                format!("{} {}/{}", context.text("lesson-step"), step + 1, spec.steps.len());
+            let heading = match lesson.is_timed() {
+                true => narration::heading(context.locale, lesson, step),
+                false => {
+                    format!("{} {}/{}", context.text("lesson-step"), step + 1, spec.steps.len())
+                }
+            };
             let mut blocks = vec![Block::Heading(heading)];
             blocks.extend(from_nodes(&StepText::of(context, &spec.steps[step]).opening()));
             if let Some(question) = &spec.steps[step].predict {
@@ -177,7 +215,7 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
                 .collect()
         }
         Part::Trial(step) => from_nodes(StepText::of(context, &spec.steps[step]).trial()),
-        Part::Noted(_) => vec![Block::Text(context.text("lesson-noted"))],
+        Part::Noted(_) => vec![Block::Text(question::noted(context))],
         Part::Explanation(step) => {
             let asked = asked(context, lesson, step);
             let question = asked.predict;
@@ -202,7 +240,21 @@ pub fn blocks(part: Part, lesson: &Lesson, context: &Context<'_>) -> Vec<Block> 
             let reply = from_markdown(asked.reply().map_or("", |reply| context.read(reply)));
             [vec![verdict], reply, from_markdown(context.read(&question.because))].concat()
         }
+        Part::Goal(step) if lesson.awaited_goal() == Some(step) => {
+            let help = from_markdown(&context.text("playback-plain-goal"));
+            [about_goal(context, lesson, "plain-goal", step), help].concat()
+        }
         Part::Goal(step) => about_goal(context, lesson, "plain-goal", step),
+        Part::Solution(step) => {
+            let mut blocks = section(
+                context.text("playback-solution"),
+                &timed_goal::solution(context, lesson, step),
+            );
+            if lesson.steps()[step].solution == SolutionState::Shown {
+                blocks.push(choice(context, "solution", "playback-run-solution"));
+            }
+            blocks
+        }
         Part::Next(_) => vec![choice(context, "next", "plain-next")],
         Part::Hint(step, hint) => section(
             format!("{} {}", context.text("lesson-hint"), hint + 1),

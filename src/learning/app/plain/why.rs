@@ -4,8 +4,9 @@ use podlab_explain::diagnosis::Subject;
 use podlab_model::Kind;
 
 use super::block::Block;
+use crate::listing;
 use crate::why::{
-    Answer, Intended, Question, QuestionError, Reader, Row, Situation, Survey, command_for, listing,
+    Answer, Intended, Question, QuestionError, Reader, Row, Situation, Survey, command_for,
 };
 
 /// A question without a subject is answered with at most this many to choose from.

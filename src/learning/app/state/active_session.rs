@@ -6,22 +6,22 @@ use podlab_session::forecast::Forecast;
 use podlab_session::undo::Redos;
 use podlab_session::{Branch, Session};
 
+use super::dashboard::Dashboard;
 use super::documents::Documents;
+use super::fixes::Fixes;
+use super::lab::Lab;
 use super::long_output::LongOutput;
+use super::memos::Memos;
 use super::object_cache::ObjectCache;
+use super::places::Places;
 use super::pod_changes::PodChanges;
 use super::preferences::Preferences;
 use super::reading::Reading;
 use super::room::Room;
 use super::stored_commands::StoredCommands;
-use super::terminals::ShellPane;
-use crate::action::TimeCommand;
-use crate::dashboard::Dashboard;
-use crate::dashboard::fixes::Fixes;
-use crate::guidance::obstacle;
-use crate::lab::state::Lab;
-use crate::state::terminals::Terminals;
-use crate::why::slip_note::SlipNotes;
+use super::terminals::{ShellPane, Terminals};
+use super::time_command::TimeCommand;
+use crate::slip_note::SlipNotes;
 
 /// The smallest step of `[` and `]`.
 const SCRUB_MIN: SimDuration = SimDuration::from_secs(1);
@@ -53,27 +53,21 @@ pub struct ViewState {
     pub(crate) forecast: Forecast,
     pub redos: Redos,
     pub room: Room,
-    /// Whether a table or a text is in the place of the picture, for which the room was measured.
-    pub shows_table: bool,
+
     /// The step whose prediction is judged although its commands were not tried.
     pub untried_step: Option<usize>,
     /// The branch on which the whole debrief is in the place of the summary. A rewind leaves it.
     pub(crate) reads_more_on: Option<Branch>,
-    pub(crate) obstacle: obstacle::Cache,
-    /// Whether the view Requests is open, and has a recording to draw.
-    pub shows_lanes: bool,
-    /// Whether any screen is in the place of the story or of the picture.
-    pub covers_lesson: bool,
+    pub(crate) memos: Memos,
+
     /// Whether the story and the views take turns at the whole width, above a low shell.
     pub is_enlarged: bool,
     pub slip_notes: SlipNotes,
-    /// Whether an entry of the reference is in the place of the story.
-    pub shows_reference: bool,
-    /// Whether the reference was opened while an exam ran.
-    pub has_exam_reference: bool,
+
     /// The step on whose host the learner was at the last [refresh](ActiveSession::refresh).
     pub host: Option<usize>,
     pub pod_changes: PodChanges,
+    pub places: Places,
     pub preferences: Preferences,
     /// For an author, whom no other lesson awaits.
     pub is_only_lesson: bool,
@@ -162,6 +156,11 @@ impl ActiveSession {
             TimeCommand::TogglePause => {
                 self.session.look_at_present();
                 self.session.pace_mut().toggle();
+            }
+            TimeCommand::Pause => self.session.pace_mut().pause(),
+            TimeCommand::Resume => {
+                self.session.look_at_present();
+                self.session.pace_mut().resume();
             }
             TimeCommand::StepEvent | TimeCommand::StepSecond => {
                 self.session.look_at_present();

@@ -11,9 +11,9 @@ use podlab_session::attempt::{
 
 use super::attempt_key::{self, CourseKeys, is_users_experiment, lesson_of};
 use super::autosave::Autosave;
+use super::lab::draft;
 use super::lesson_list::LessonList;
 use super::loading::Loading;
-use crate::lab::draft;
 
 /// A killed app loses up to 0.4 s of simulated time. That time is replayed too, so that the store
 /// notices if something in it killed the app.

@@ -10,8 +10,7 @@ use podlab_session::Session;
 use podlab_session::attempt::{Replay, scenario_hash};
 
 use super::attempts::Opening;
-use crate::lab::draft;
-use crate::lab::state::{Lab, coverage};
+use super::lab::{Lab, coverage, draft};
 use crate::locale::{Locale, minutes_and_seconds};
 use crate::symbols::Meaning;
 

@@ -5,14 +5,16 @@ use std::ops::Range;
 use podlab_scenario::script::Effect;
 use podlab_terminal::Terminal;
 
+use super::active_session::ActiveSession;
 use super::command_line;
-use crate::screen_name::ScreenName;
+use super::terminals::Terminals;
+use crate::screen_name::{ScreenName, Sight};
 
 /// What the learner is looking at. Whoever changes it wants to see the other panes again.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Sight {
-    /// The open screens, without the shell, its search and a question that a command asks.
-    pub screens: Vec<ScreenName>,
+struct Looking {
+    pub aside: Option<ScreenName>,
+    pub view: Option<ScreenName>,
     pub step: usize,
     pub hints_left: usize,
     pub tab: u8,
@@ -36,7 +38,7 @@ pub struct Loan {
 #[derive(Default)]
 pub struct LongOutput {
     pub loan: Option<Loan>,
-    sight: Option<Sight>,
+    sight: Option<Looking>,
     /// The line of the last prompt, be it that of a node or of a container.
     prompt_line: u64,
     /// What has been entered there, while it runs.
@@ -45,7 +47,7 @@ pub struct LongOutput {
 
 impl LongOutput {
     /// Returns the lines of a command and of its output, once, when the next prompt has come.
-    pub fn follow(&mut self, sight: Sight, terminal: Option<&Terminal>) -> Option<Range<u64>> {
+    fn follow(&mut self, sight: Looking, terminal: Option<&Terminal>) -> Option<Range<u64>> {
         let line = terminal.map_or(0, |terminal| terminal.cursor().line);
         let is_rewound = line < self.prompt_line;
         if self.sight.as_ref() != Some(&sight) || is_rewound {
@@ -91,4 +93,24 @@ impl LongOutput {
     fn is_in_the_past(&self) -> bool {
         self.sight.as_ref().is_some_and(|sight| sight.is_in_the_past)
     }
+}
+
+/// Returns the lines of a command and of its output, once, when the next prompt has come.
+pub fn follow(active: &mut ActiveSession, sight: Sight) -> Option<Range<u64>> {
+    let lesson = active.session.lesson();
+    let looking = Looking {
+        aside: sight.aside,
+        view: sight.view,
+        step: if lesson.assessment().is_some() { active.task } else { lesson.shown() },
+        hints_left: lesson.hints_left(),
+        tab: active.tab(),
+        is_in_the_past: active.session.is_in_the_past(),
+        has_full_screen_program: active.has_full_screen_program(),
+        is_dashboard: lesson.is_sandbox(),
+    };
+
+    let mut long_output = std::mem::take(&mut active.view.long_output);
+    let lines = long_output.follow(looking, active.terminal());
+    active.view.long_output = long_output;
+    lines
 }

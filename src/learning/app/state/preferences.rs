@@ -1,10 +1,10 @@
-//! How the learner wants the screen: the sizes of the panes, who gets the keys, and whether things
+//! How the learner wants the screen: the sizes of the panes, who ends a step, and whether things
 //! may move.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::lab::playback::Audience;
+use super::lab::playback::Audience;
 
 /// Whether the app may animate what is only decoration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -15,19 +15,27 @@ pub enum Motion {
     Reduced,
 }
 
-/// Who gets the keys in a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Keyboard {
-    /// The view, until `;` gives them to the shell and esc takes them back. `podlab shot --keys`
-    /// and the library mean this.
-    Script,
-    /// The shell, or a screen that keeps the keyboard.
-    Shell,
-    /// The key sheet.
-    Sheet,
+/// Who ends a step whose goal is reached.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Steps {
+    /// The next step would replace what the learner is still reading.
+    #[default]
+    WaitForEnter,
+    /// For text that is only ever appended.
+    Advance,
 }
 
-/// The room that a web page has for text in cells.
+/// What the program that runs the app can do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Abilities {
+    pub can_quit: bool,
+    /// What a teacher shares are the cells of a terminal.
+    pub can_share_screen: bool,
+    /// The user's own shell, and a port for the real kubectl.
+    pub can_serve: bool,
+}
+
+/// The room that a front end has for text in cells.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PageSizes {
     pub shell: CellSize,
@@ -51,10 +59,10 @@ impl Default for CellSize {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Preferences {
     pub motion: Motion,
-    pub keyboard: Keyboard,
+    pub steps: Steps,
+    pub abilities: Abilities,
     pub audience: Audience,
-    /// `None` in a terminal.
-    pub page: Option<PageSizes>,
+
     /// The story's share of the width, in thousandths, once its edge has been dragged.
     story_share: Option<u32>,
     /// The shell's share of the terminal's height, likewise.
@@ -65,9 +73,10 @@ impl Default for Preferences {
     fn default() -> Self {
         Self {
             motion: Motion::Full,
-            keyboard: Keyboard::Script,
+            steps: Steps::default(),
+            abilities: Abilities { can_quit: true, can_share_screen: true, can_serve: true },
             audience: Audience::Script,
-            page: None,
+
             story_share: None,
             shell_share: None,
         }

@@ -39,7 +39,6 @@ pub struct Place {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PageCommand {
     Move(Place),
-    UndoMove,
     Turn(usize),
     /// Runs, copies or unfolds it.
     Choose(Item),
@@ -97,10 +96,6 @@ impl Reading {
 
     pub fn move_to(&mut self, place: Place) {
         self.place_before = std::mem::replace(&mut self.place, place);
-    }
-
-    pub fn undo_move(&mut self) {
-        self.place = self.place_before;
     }
 
     pub fn is_open(&self, document: &Document, fold: Item) -> bool {

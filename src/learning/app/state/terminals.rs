@@ -1,5 +1,6 @@
 //! The workstation's terminals as the tabs of the shell's pane. What they show is in the cluster.
 
+use podlab_engine::SimDuration;
 use podlab_session::workstation::TERMINALS_MAX;
 use podlab_session::{Input, Session};
 use podlab_terminal::{Command, Terminal};
@@ -16,6 +17,8 @@ pub struct ShellPane {
     pub step_of_last_command: Option<usize>,
     /// Whether the last key has asked for a suggestion, and there was none.
     pub has_asked_in_vain: bool,
+    /// Which command of the story the key down has typed last.
+    pub story_place: Option<usize>,
 }
 
 impl ShellPane {
@@ -107,4 +110,29 @@ impl Terminals for ActiveSession {
         let terminals = (0..TERMINALS_MAX).filter_map(move |number| workstation.terminal(number));
         terminals.map(|terminal| terminal.screen())
     }
+}
+
+/// A command over ssh that has not ended after this time is taken to wait for input.
+const SSH_TIME: SimDuration = SimDuration::from_secs(20);
+
+/// Whether a command runs and does not wait for the user.
+pub fn is_busy(active: &ActiveSession) -> bool {
+    active.terminal().is_some_and(|terminal| !terminal.is_at_prompt()) && !is_reading(active)
+}
+
+/// Whether the running command waits for the user.
+pub fn is_reading(active: &ActiveSession) -> bool {
+    let Some(terminal) = active.terminal().filter(|it| it.running().is_some()) else {
+        return false;
+    };
+    let workstation = active.session.cluster().workstation();
+
+    // ssh reads the terminal from the start, also for a command that wants no input.
+    let is_connecting = terminal.running().is_some_and(|command| {
+        command.line.starts_with("ssh ")
+            && active.session.now().since(command.started_at) < SSH_TIME
+    });
+    terminal.is_full_screen()
+        || terminal.is_at_prompt_of_program()
+        || workstation.awaits_keys(active.tab()) && !is_connecting
 }

@@ -2,16 +2,15 @@
 //! rewinds. It is a real session, with the timings of Kubernetes. On a web page the visitor can take it
 //! over.
 
-use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
-
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_picture::Picture;
 use podlab_picture::lane::Power;
 use podlab_session::Fault;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
 
 use super::active_session::ActiveSession;
-use crate::action::TimeCommand;
+use super::time_command::TimeCommand;
 
 /// The node of `assets/tour.yaml` that loses power.
 pub const NODE: &str = "node-2";

@@ -1,14 +1,18 @@
-//! A view as sentences, tables, tiles and time lines, which a web page sets in its own type.
+//! A view as sentences, tables, tiles and time lines. The terminal and the web page each set it in
+//! their own type.
 
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::command::Button;
 use super::content::{Content, View};
-use super::is_default;
+use crate::button::Button;
+use crate::outcome::report::Sentence;
+use crate::outcome::table::Table;
+use crate::outcome::time_chart::{Piece, TimeChart};
+use crate::remark::Field;
 use crate::symbols::Meaning;
 
-/// A view with more rows is drawn in cells, of which only those in sight are sent.
+/// Of a longer table, only the part around the cursor is worked out.
 pub const ROWS_MAX: usize = 200;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
@@ -25,6 +29,26 @@ pub enum BoardBlock {
     /// They share a line.
     Facts {
         fields: Vec<Field>,
+    },
+    /// What stands between backticks is code.
+    Paragraph {
+        sentences: Vec<Sentence>,
+    },
+    /// YAML or output, which is never wrapped.
+    Listing {
+        lines: Vec<String>,
+    },
+    /// Figures side by side.
+    Comparison {
+        table: Table,
+    },
+    Chart {
+        chart: Box<TimeChart>,
+        keys: Vec<Piece>,
+    },
+    /// What the user can do next, each by its number.
+    Offers {
+        labels: Vec<String>,
     },
     Buttons {
         buttons: Vec<Button>,
@@ -47,22 +71,6 @@ pub enum BoardBlock {
         lines: Vec<TimeLine>,
         end: String,
     },
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub struct Field {
-    pub text: String,
-    pub meaning: Meaning,
-    /// Whether the mark of its meaning stands before it.
-    #[serde(skip_serializing_if = "is_default")]
-    pub has_mark: bool,
-    /// The bars of a small chart before it.
-    #[serde(skip_serializing_if = "is_default")]
-    pub percents: Vec<u8>,
-    /// How full a gauge before it is, in percent.
-    #[serde(skip_serializing_if = "is_default")]
-    pub gauge: Option<u8>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
@@ -115,7 +123,10 @@ impl Field {
         const BARS_MAX: usize = 30;
         let most = values.iter().copied().fold(capacity.max(1), u64::max);
         let latest = values[values.len().saturating_sub(BARS_MAX)..].iter();
-        Self { percents: latest.map(|it| (it.saturating_mul(100) / most) as u8).collect(), ..self }
+        Self {
+            percents: latest.map(|it| it.saturating_mul(100).div_ceil(most) as u8).collect(),
+            ..self
+        }
     }
 }
 
@@ -129,18 +140,43 @@ impl Board {
         self.blocks.extend((!fields.is_empty()).then_some(BoardBlock::Facts { fields }));
     }
 
-    pub fn table(&mut self, heads: Vec<String>, rows: Vec<Vec<Field>>, cursor: Option<usize>) {
-        self.blocks.extend((!rows.is_empty()).then_some(BoardBlock::Table {
-            heads,
-            rows,
-            cursor,
-            first: 0,
-        }));
+    pub fn paragraph(&mut self, sentences: Vec<Sentence>) {
+        self.blocks.extend((!sentences.is_empty()).then_some(BoardBlock::Paragraph { sentences }));
+    }
+
+    pub fn listing(&mut self, lines: Vec<String>) {
+        self.blocks.extend((!lines.is_empty()).then_some(BoardBlock::Listing { lines }));
+    }
+
+    /// A table in which nothing can be chosen. An ellipsis stands for the rows that are too many.
+    pub fn table(&mut self, heads: Vec<String>, rows: impl IntoIterator<Item = Vec<Field>>) {
+        let mut rows = Vec::from_iter(rows.into_iter().take(ROWS_MAX + 1));
+        if let Some(last) = rows.get_mut(ROWS_MAX) {
+            *last = vec![Field::muted("...")];
+        }
+        if !rows.is_empty() {
+            self.blocks.push(BoardBlock::Table { heads, rows, cursor: None, first: 0 });
+        }
+    }
+
+    /// A table with a row for each entry, and a cursor on one of them.
+    pub fn choices<T>(
+        &mut self,
+        heads: Vec<String>,
+        entries: &[T],
+        cursor: usize,
+        row_of: impl FnMut(&T) -> Vec<Field>,
+    ) {
+        let Some(last) = entries.len().checked_sub(1) else { return };
+        let cursor = cursor.min(last);
+        let first = cursor.saturating_sub(ROWS_MAX / 2).min(entries.len().saturating_sub(ROWS_MAX));
+        let rows = entries[first..].iter().take(ROWS_MAX).map(row_of).collect();
+        self.blocks.push(BoardBlock::Table { heads, rows, cursor: Some(cursor), first });
     }
 
     /// A table without heads, in which nothing can be chosen.
     pub fn list(&mut self, rows: impl IntoIterator<Item = Vec<Field>>) {
-        self.table(Vec::new(), Vec::from_iter(rows), None);
+        self.table(Vec::new(), rows);
     }
 }
 

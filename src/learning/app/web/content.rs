@@ -4,14 +4,14 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::board::Board;
-use super::command::{Button, ClickedRow, Command};
 use super::dashboard::{ObjectActions, Outcome};
-use super::markup::Document;
 use super::messages::Messages;
-use super::run::Run;
-use crate::lab::lanes::Lanes;
+use crate::button::{Button, ClickedRow, WebCommand};
+use crate::markup::run::Run;
+use crate::markup::{Document, Node};
 use crate::picture::figure::Figure;
 use crate::picture::phrase::Phrase;
+use crate::remark::Remark;
 use crate::symbols::Meaning;
 
 pub enum Content {
@@ -38,10 +38,10 @@ pub enum View {
         buttons: Vec<Button>,
     },
     Requests(Box<Requests>),
-    /// The same view with all lanes. Its rows are the `clients`, and then the cells of the chart.
-    Lanes {
-        clients: Vec<Button>,
-        lanes: Box<Lanes>,
+    /// The tested fixes of a failure.
+    Fixes {
+        title: String,
+        pane: Node,
     },
     Messages(Box<Messages>),
     Board(Board),
@@ -68,7 +68,7 @@ pub struct Cell {
 pub struct Chosen {
     pub name: String,
     pub facts: Vec<String>,
-    /// `None` in a lesson.
+    /// `None` in the first chapter and in an exam.
     pub actions: Option<ObjectActions>,
     pub buttons: Vec<Button>,
 }
@@ -87,12 +87,6 @@ pub struct Difference {
     pub name: String,
     /// One for each branch.
     pub states: Vec<Remark>,
-}
-
-#[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
-pub struct Remark {
-    pub text: String,
-    pub meaning: Meaning,
 }
 
 /// How the requests of one client have ended over time.
@@ -158,7 +152,7 @@ impl Row {
     /// A click chooses the row. If it `opens`, the click also presses enter on it.
     pub fn new(index: usize, label: &str, detail: &str, opens: bool) -> Self {
         let row = ClickedRow { index, label: label.to_owned(), detail: detail.to_owned(), opens };
-        let button = Button::new(label, Command::DialogRow(row));
+        let button = Button::new(label, WebCommand::DialogRow(row));
         Self { button, detail: detail.to_owned(), meaning: Meaning::Text }
     }
 

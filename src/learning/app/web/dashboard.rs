@@ -6,17 +6,17 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::buttons;
-use super::command::{Button, Command, Key};
-use super::content::Remark;
+use crate::button::{Button, Key, WebCommand};
 use crate::context::Context;
-use crate::dashboard::fixes::Offer;
+use crate::dashboard::fixes::{self, Offer};
 use crate::dashboard::history::History;
-use crate::dashboard::narration::{Clock, Narration};
-use crate::dashboard::scene::{Scene, node_key};
+use crate::dashboard::narration::{self, Clock, Narration};
+use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
-use crate::dashboard::{actions, chart, fixes, narration, repair};
-use crate::guidance::timed_event;
-use crate::lab::time_chart::TimeChart;
+use crate::dashboard::{actions, chart, repair};
+use crate::guidance::{selection, timed_event};
+use crate::outcome::time_chart::TimeChart;
+use crate::remark::Remark;
 use crate::symbols::Meaning;
 use crate::text::width;
 use crate::topology_item::TopologyItem;
@@ -79,36 +79,21 @@ pub struct ProblemRow {
     pub quotation: Option<String>,
 }
 
-/// The object that a click on an item selects. A component stands for its master.
-#[must_use]
-pub fn object_of(item: &TopologyItem) -> Option<ObjectKey> {
-    match item {
-        TopologyItem::Component { node, .. } => Some(node_key(node)),
-        item => item.key(),
-    }
-}
-
-/// `None` in a lesson.
-fn scene<'a>(context: &Context<'a>) -> Option<Scene<'a>> {
-    context.session().filter(|session| session.lesson().is_sandbox())?;
-    Scene::of(context)
-}
-
 impl ObjectActions {
-    /// `None` in a lesson.
     #[must_use]
     pub fn of(context: &Context<'_>, item: &TopologyItem) -> Option<Self> {
-        let object = object_of(item)?;
-        let scene = Scene { selected: Some(object.clone()), ..scene(context)? };
+        let object = selection::key_of(item).filter(|_| selection::has_actions(context))?;
+        let scene = Scene { selected: Some(object.clone()), ..Scene::of(context)? };
 
         let actions = actions::numbered(&scene);
         let numbered = actions.iter().map(|action| NumberedButton {
-            button: Button::new(action.label.clone(), Command::Act { number: action.number })
+            button: Button::new(action.label.clone(), WebCommand::Act { number: action.number })
                 .with_keys(action.number.to_string()),
             is_available: action.is_available,
         });
         let scaling = actions::scale_choices(&scene).into_iter().map(|choice| {
-            Button::new(choice.label, Command::Scale { is_up: choice.is_up }).with_keys(choice.key)
+            Button::new(choice.label, WebCommand::Scale { is_up: choice.is_up })
+                .with_keys(choice.key)
         });
         let others = scaling.chain(remedies(&scene)).collect();
         Some(Self { object, numbered: numbered.collect(), others })
@@ -123,8 +108,10 @@ impl Outcome {
             return Some(Self::in_lesson(&Scene::of(context)?));
         }
 
-        let scene =
-            scene(context).filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
+        let scene = context
+            .is_sandbox()
+            .then(|| Scene::of(context))?
+            .filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
         let (status, history) = (Status::of(&scene), History::of(&scene));
         let clock = Narration::of(&scene).map(|narration| narration.clock);
         let of_clock = clock.and_then(|clock| Some((clock.text(&scene)?, Meaning::Accent)));
@@ -142,10 +129,10 @@ impl Outcome {
         };
 
         // Digits go to the shell unless the menu of an object is open, so no key is named here.
-        let undo = buttons::press(context, "page-undo", Key::Undo, "");
+        let undo = buttons::press(context, "page-undo", Key::Undo);
         let speed = clock.filter(|clock| matches!(clock, Clock::Faster(_) | Clock::CouldBeFaster));
         let speed = speed.and_then(Clock::offer);
-        let speed = speed.map(|id| Button::new(context.text(id), Command::ToggleFasterWaits));
+        let speed = speed.map(|id| Button::new(context.text(id), WebCommand::ToggleFasterWaits));
         let undo = undo.filter(|_| scene.steps().next().is_some());
         let buttons = remedies(&scene).chain(undo).chain(speed);
         Some(Self {
@@ -225,8 +212,8 @@ fn problem_rows(scene: &Scene<'_>, status: &Status, room: usize) -> Vec<ProblemR
 }
 
 fn remedies(scene: &Scene<'_>) -> impl Iterator<Item = Button> {
-    let repair = repair::of(scene).map(|repair| Button::new(repair.label, Command::Repair));
-    let fix =
-        Offer::of(scene).map(|offer| Button::new(offer.label(scene), Command::Fix).with_keys("9"));
+    let repair = repair::of(scene).map(|repair| Button::new(repair.label, WebCommand::Repair));
+    let fix = Offer::of(scene)
+        .map(|offer| Button::new(offer.label(scene), WebCommand::Fix).with_keys("9"));
     repair.map(|button| button.with_keys("0").main_if(true)).into_iter().chain(fix)
 }

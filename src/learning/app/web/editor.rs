@@ -1,9 +1,5 @@
 //! The web app's editor: the files that it offers, and the mistakes that it marks.
 
-use schemars::JsonSchema;
-use serde::Serialize;
-use serde_json::json;
-
 use podlab_cluster::workstation::HOME;
 use podlab_engine::Sort;
 use podlab_import::as_written::is_for_kubectl;
@@ -13,8 +9,11 @@ use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::lint::{Finding, Severity, lint_manifests, lint_text};
 use podlab_scenario::{Folder, load_in};
 use podlab_session::Session;
+use schemars::JsonSchema;
+use serde::Serialize;
+use serde_json::json;
 
-use crate::lab::draft::{self, Mistake};
+use crate::state::lab::draft::{self, Mistake};
 
 const FILES_MAX: usize = 100;
 /// The whole text is sent to the page, and is checked while the user types.

@@ -5,12 +5,12 @@ use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, Lesson};
 
 use super::buttons::{self, press};
-use super::command::{Button, Command, Key};
 use super::markdown::Reader;
-use super::markup::{Choice, Document, Node, Tag, TaskEntry};
+use crate::button::{Button, Key, WebCommand};
 use crate::context::Context;
 use crate::guidance::assessment::{self, Way};
 use crate::guidance::unmet;
+use crate::markup::{Choice, Document, Node, Tag, TaskEntry};
 use crate::state::active_session::ActiveSession;
 use crate::symbols::Meaning;
 
@@ -36,7 +36,7 @@ fn sheet(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
         let mut children = Reader::inert(context).read(&way.sentence(context));
         if let Some(first) = way.commands().first() {
             let label = context.sentence("page-run", &[("command", first)]);
-            children.push(Node::buttons([Button::new(label, Command::GoOn).main_if(true)]));
+            children.push(Node::buttons([Button::new(label, WebCommand::GoOn).main_if(true)]));
         }
         nodes.push(Node::note(if is_there { Meaning::Good } else { Meaning::Key }, "", children));
     }
@@ -45,17 +45,17 @@ fn sheet(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
     nodes.extend(question(context, lesson, task));
 
     let to_task = |text, index: usize| {
-        (index < spec.steps.len()).then(|| Button::new(context.text(text), Command::Task { index }))
+        (index < spec.steps.len())
+            .then(|| Button::new(context.text(text), WebCommand::Task { index }))
     };
     let flag = if lesson.steps()[task].is_flagged { "page-unflag" } else { "page-flag" };
     let previous = task.checked_sub(1).and_then(|index| to_task("page-previous", index));
-    let buttons =
-        [previous, to_task("page-next", task + 1), press(context, flag, Key::Flag, "? F")];
+    let buttons = [previous, to_task("page-next", task + 1), press(context, flag, Key::Flag)];
     nodes.push(Node::buttons(buttons.into_iter().flatten()));
 
     nodes.push(Tag::H2.with_text(context.text("page-all-tasks")));
     nodes.push(tasks(context, lesson, task));
-    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "? H")));
+    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn)));
     nodes.push(Tag::Small.with_text(context.read(&spec.summary)));
     nodes
 }
@@ -67,7 +67,7 @@ fn question(context: &Context<'_>, lesson: &Lesson, task: usize) -> Option<Node>
         children: Reader::inert(context).inline(context.read(&option.say)),
         is_chosen: chosen == Some(place),
         is_right: None,
-        command: Some(Command::Answer { place }),
+        command: Some(WebCommand::Answer { place }),
     });
     let children = Reader::inert(context).read(context.read(&question.ask));
     Some(Node::Question { label: String::new(), children, choices: choices.collect() })
@@ -87,7 +87,7 @@ fn tasks(context: &Context<'_>, lesson: &Lesson, chosen: usize) -> Node {
             is_chosen: index == chosen,
             is_flagged: state.is_flagged,
             is_answered: state.answer.is_some(),
-            command: Command::Task { index },
+            command: WebCommand::Task { index },
         }
     });
     Node::Tasks { tasks: tasks.collect(), has_titles }
@@ -115,19 +115,19 @@ fn pager(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
     }
 
     nodes.extend(reader.read(&assessment::pager_advice(context, lesson)));
-    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn, "? H")));
+    nodes.push(Node::buttons(press(context, "page-hand-in", Key::HandIn)));
     nodes
 }
 
 fn report(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
     let mut reader = Reader::new(context);
     let to_repeat = assessment::lessons_to_repeat(context, active.session.lesson());
-    let play = |name: &str| Button::new(name, Command::Play { name: name.to_owned() });
+    let play = |name: &str| Button::new(name, WebCommand::Play { name: name.to_owned() });
     reader.claimed = to_repeat.map(|lesson| play(lesson.name())).collect();
 
     let mut nodes = reader.read(&assessment::report(context, &active.session));
     let way_on = buttons::way_on(context, active.session.lesson());
     // Home is the page's own link, and enter does not lead there from a report.
-    nodes.push(Node::buttons(way_on.filter(|button| button.command == Command::NextLesson)));
+    nodes.push(Node::buttons(way_on.filter(|button| button.command == WebCommand::NextLesson)));
     nodes
 }

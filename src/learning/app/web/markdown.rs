@@ -6,12 +6,12 @@
 use podlab_scenario::glossary::Entry;
 use podlab_scenario::markdown::{self, CodeBlock, Element, Kind};
 
-use super::command::{Button, Command};
-use super::markup::{Listing, Node, Tag};
-use super::run::Run;
+use crate::button::{Button, WebCommand};
 use crate::context::Context;
 use crate::guidance::story_code::{commands_in_block, is_inline_command, named_key};
 use crate::guidance::{statements, story_commands};
+use crate::markup::run::Run;
+use crate::markup::{Listing, Node, Tag};
 use crate::text::yaml_lines;
 
 const LINK_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
@@ -216,10 +216,10 @@ impl<'r> Reader<'r> {
             Some(place) => self.claimed.remove(place),
             None if let Some(entry) = entry() => Button::new(code, to_entry(entry)),
             None if is_inline_command(code) => {
-                Button::new(code, Command::Run { line: code.to_owned(), node: None })
+                Button::new(code, WebCommand::Run { line: code.to_owned(), node: None })
             }
             None if let Some(key) = key => {
-                let command = Command::NamedKey { name: code.to_owned() };
+                let command = WebCommand::NamedKey { name: code.to_owned() };
                 Button::new(self.context.text(key.hint), command).with_keys(code)
             }
             None => return Tag::Code.with_text(code),
@@ -245,7 +245,7 @@ impl<'r> Reader<'r> {
             listings.push(Listing {
                 is_next: self.suggested.as_ref().is_some_and(|line| command.is(line)),
                 has_run: story_commands::has_run(self.context, &command.text),
-                run: Some(Command::Run { line: command.text.clone(), node: command.node }),
+                run: Some(WebCommand::Run { line: command.text.clone(), node: command.node }),
                 ..listing(&command.text, "")
             });
         }
@@ -263,8 +263,8 @@ pub fn listing(code: &str, language: &str) -> Listing {
     Listing { lines, copied: (language != "text").then(|| code.to_owned()), ..Listing::default() }
 }
 
-fn to_entry(entry: &Entry) -> Command {
-    Command::Reference { name: Some(entry.name.clone()) }
+fn to_entry(entry: &Entry) -> WebCommand {
+    WebCommand::Reference { name: Some(entry.name.clone()) }
 }
 
 /// The text before, of and after the first address that stands bare in a text. An address with

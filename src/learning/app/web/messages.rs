@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::command::{Button, Command, Key};
+use crate::button::{Button, Key, WebCommand};
 use crate::context::Context;
 use crate::pane::trace::diagram::{Diagram, Form, Lane, Message, Routine};
 use crate::pane::trace::origin::Author;
@@ -68,7 +68,7 @@ impl Messages {
     ) -> Self {
         let origin = &diagram.origin;
         let title = words::title(context, origin);
-        let button = |label, key| Button::new(label, Command::ToFront { key });
+        let button = |label, key| Button::new(label, WebCommand::ToFront { key });
 
         let arrows = messages.iter().enumerate();
         let arrows = arrows.map(|(index, it)| arrow(context, diagram, it, selected == Some(index)));

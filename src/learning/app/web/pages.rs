@@ -1,14 +1,15 @@
 //! One page of a story in pages as a document, with the buttons that check it and turn it.
 
+use podlab_scenario::pages as written;
 use podlab_scenario::pages::document::{Content, Marker, Snippet};
-use podlab_scenario::pages::{self as written, CheckState, PageKind, Pages, Verdict};
+use podlab_scenario::pages::{CheckState, PageKind, Pages, Verdict};
 
 use super::buttons;
-use super::command::{Button, Command};
 use super::markdown::{Reader, listing};
-use super::markup::{Document, Listing, Node, Tag};
+use crate::button::{Button, WebCommand};
 use crate::context::Context;
 use crate::guidance::pages;
+use crate::markup::{Document, Listing, Node, Tag};
 use crate::state::active_session::ActiveSession;
 use crate::state::reading::Item;
 use crate::symbols::Meaning;
@@ -67,7 +68,7 @@ impl Setter<'_> {
                     nodes.push(Node::Fold {
                         title: pages::summary(self.context, summary),
                         is_open,
-                        command: Some(Command::Part { index }),
+                        command: Some(WebCommand::Part { index }),
                         children: if is_open { self.parts(Some(index)) } else { Vec::new() },
                     });
                 }
@@ -84,14 +85,16 @@ impl Setter<'_> {
             _ => None,
         });
         let marked = inline.filter(|(_, snippet)| snippet.marker != Marker::Inert);
-        marked.map(|(index, snippet)| Button::new(&snippet.code, Command::Part { index })).collect()
+        marked
+            .map(|(index, snippet)| Button::new(&snippet.code, WebCommand::Part { index }))
+            .collect()
     }
 
     fn block(&self, index: usize, snippet: &Snippet) -> Node {
         let reading = &self.active.view.reading;
         let next = reading.next_command(self.active.session.lesson());
         let plain = listing(&snippet.code, &snippet.language);
-        let command = Some(Command::Part { index });
+        let command = Some(WebCommand::Part { index });
 
         Node::Listing(match snippet.marker {
             Marker::Inert => Listing { copied: None, ..plain },
@@ -133,16 +136,18 @@ fn result(context: &Context<'_>, active: &ActiveSession) -> Vec<Node> {
 fn buttons(context: &Context<'_>, active: &ActiveSession) -> Vec<Button> {
     let (lesson, reading) = (active.session.lesson(), &active.view.reading);
     let button = |text, command| Button::new(context.text(text), command);
-    let back = reading.page.checked_sub(1).map(|page| button("page-back", Command::Turn { page }));
+    let back =
+        reading.page.checked_sub(1).map(|page| button("page-back", WebCommand::Turn { page }));
     let mut buttons = Vec::from_iter(back);
 
     if reading.is_looking_back() {
-        buttons.push(button("page-go-on", Command::Turn { page: reading.page + 1 }).main_if(true));
+        buttons
+            .push(button("page-go-on", WebCommand::Turn { page: reading.page + 1 }).main_if(true));
     } else if lesson.awaits_check() {
         let has_failed = matches!(lesson.check(reading.page), Some(CheckState::Ended { .. }));
-        buttons.extend(has_failed.then(|| button("pages-skip", Command::Skip)));
+        buttons.extend(has_failed.then(|| button("pages-skip", WebCommand::Skip)));
         let text = if has_failed { "pages-check-again" } else { "pages-check" };
-        buttons.push(button(text, Command::Check).main_if(true));
+        buttons.push(button(text, WebCommand::Check).main_if(true));
     } else {
         // Enter would first offer the commands that are left.
         buttons

@@ -1,9 +1,9 @@
 //! What a search of the reference finds.
 
-use super::command::{Button, Command};
 use super::markdown::Reader;
-use super::markup::{Node, Tag};
+use crate::button::{Button, WebCommand};
 use crate::context::Context;
+use crate::markup::{Node, Tag};
 
 const FOUND_MAX: usize = 8;
 
@@ -11,7 +11,7 @@ const FOUND_MAX: usize = 8;
 pub fn found(context: &Context<'_>, words: &str) -> Vec<Node> {
     let mut nodes = Vec::new();
     for entry in context.course().glossary().search(words).into_iter().take(FOUND_MAX) {
-        let open = Command::Reference { name: Some(entry.name.clone()) };
+        let open = WebCommand::Reference { name: Some(entry.name.clone()) };
         let title = Button::new(entry.title.get(context.language()), open);
         nodes.push(Tag::H3.around(vec![Node::Action(title)]));
         nodes.extend(

@@ -1,21 +1,26 @@
 //! The story of a lesson as a document: the shown step with its question, hints and warnings, and at
 //! the end the debrief. Earlier steps are folded away above it.
 
+use crate::guidance::timed_goal::{self, GoalReport};
+use crate::remark::Remark;
 use podlab_scenario::teaching::Asked;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
-use super::command::{Button, Command};
 use super::markdown::Reader;
-use super::markup::{Choice, Document, Node, Tag};
+use crate::button::{Button, WebCommand};
+use crate::command::choice::SummaryChoice;
 use crate::context::Context;
 use crate::guidance::progress::Progress;
-use crate::guidance::question::Verdict;
-use crate::guidance::story::{Part, StepText};
+use crate::guidance::question::{self, Verdict};
+use crate::guidance::step_text::StepText;
 use crate::guidance::summary::{self, Debrief};
-use crate::guidance::{ending, obstacle, question, story, unmet};
+use crate::guidance::{ending, unmet};
 use crate::lab::board;
+use crate::markup::{Choice, Document, Node, Tag};
 use crate::pane::home::catalogue;
+use crate::story::{self, Part};
 use crate::symbols::Meaning;
+use crate::why::obstacle;
 
 pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
     let (shown, count) = (lesson.shown(), lesson.steps().len());
@@ -68,6 +73,12 @@ pub fn document(context: &Context<'_>, lesson: &Lesson) -> Document {
     }
 }
 
+/// Some parts of a story, without a document around them.
+pub(super) fn nodes(context: &Context<'_>, lesson: &Lesson, parts: &[Part]) -> Vec<Node> {
+    let mut story = Story { context, lesson, reader: Reader::new(context) };
+    parts.iter().flat_map(|part| story.part(*part)).collect()
+}
+
 struct Story<'s> {
     context: &'s Context<'s>,
     lesson: &'s Lesson,
@@ -103,6 +114,22 @@ impl Story<'_> {
                 Some(text) => self.note(Meaning::Warning, context.text("obstacle-surge"), &text),
                 None => Vec::new(),
             },
+            Part::Goal { step } => {
+                let Some(GoalReport { checklist, state }) = GoalReport::of(context, lesson, step)
+                else {
+                    return Vec::new();
+                };
+                let entries = checklist
+                    .into_iter()
+                    .map(|Remark { text, meaning }| Node::Status { meaning, text });
+                let mut nodes = Vec::from_iter(entries);
+                nodes.extend(state.into_iter().flat_map(|state| self.reader.read(&state.text)));
+                nodes
+            }
+            Part::Solution { step } => {
+                let title = context.text("playback-solution");
+                self.note(Meaning::Key, title, &timed_goal::solution(context, lesson, step))
+            }
             Part::LostGoal { step } => Vec::from_iter(self.missed_goal(step)),
             Part::Mistake { index } => {
                 let because = context.read(&spec.wrong[index].because);
@@ -127,7 +154,7 @@ impl Story<'_> {
                     .inline(context.read(&predict.options[*option].say)),
                 is_chosen: given.is_some(),
                 is_right: (!is_open && question::is_answer_known(asked)).then_some(is_right),
-                command: is_open.then_some(Command::Answer { place }),
+                command: is_open.then_some(WebCommand::Answer { place }),
             }
         });
         Node::Question {
@@ -170,9 +197,9 @@ impl Story<'_> {
         let mut nodes = Reader::inert(context).read(&summary::table(context, self.lesson));
         nodes.extend(self.reader.read(&takeaways));
 
-        let dashboard = summary::Choice::Dashboard;
+        let dashboard = SummaryChoice::Dashboard;
         if let Some(place) = summary::choices(context).iter().position(|it| *it == dashboard) {
-            let button = Button::new(dashboard.label(context), Command::Answer { place });
+            let button = Button::new(dashboard.label(context), WebCommand::Answer { place });
             nodes.push(Node::Buttons { buttons: vec![button] });
         }
 

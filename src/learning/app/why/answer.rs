@@ -9,8 +9,9 @@ use podlab_scenario::fault_syntax;
 use podlab_session::Cluster;
 
 use super::harm::Harm;
-use super::row::Row;
-use super::{Reader, history, listing, slip_note};
+use super::row::{self, Row};
+use super::{Reader, history};
+use crate::listing;
 use crate::symbols::Meaning;
 use crate::wording::status;
 
@@ -141,7 +142,7 @@ impl Answer {
         }
     }
 
-    fn title(&self, reader: &Reader<'_>) -> Row {
+    pub(crate) fn title(&self, reader: &Reader<'_>) -> Row {
         let object = self.subject.key().and_then(|key| reader.cluster.object(key));
         let pod = object.as_ref().and_then(|object| object.get::<Pod>());
         let status = match pod {
@@ -345,7 +346,7 @@ impl Answer {
     pub fn rows(&self, reader: &Reader<'_>) -> Vec<Row> {
         let mut rows = vec![self.title(reader)];
         if !self.diagnosis.slips().is_empty() {
-            rows.extend(slip_note::rows(self.diagnosis.slips(), reader.locale));
+            rows.extend(row::of_slips(self.diagnosis.slips(), reader.locale));
             let advice = self.diagnosis.remedies.iter().map(|it| reader.locale.finding(&it.advice));
             rows.extend(advice.map(|text| Row::Paragraph(text, Meaning::Text)));
             return rows;

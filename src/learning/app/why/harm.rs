@@ -7,9 +7,9 @@ use podlab_session::Cluster;
 
 use super::row::{Mark, Row};
 use super::{Reader, history};
-use crate::lab::lines::Line;
-use crate::lab::report::Report;
-use crate::lab::{harms, words};
+use crate::outcome::lines::Line;
+use crate::outcome::report::Report;
+use crate::outcome::{harms, words};
 use crate::symbols::Meaning;
 
 /// It is told of for this long after the last moment of its account.

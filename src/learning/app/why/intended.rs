@@ -10,7 +10,7 @@ use podlab_session::Cluster;
 use super::Answer;
 use super::harm::Harm;
 use crate::context::Context;
-use crate::guidance::assessment;
+use crate::secrets;
 
 /// No more things are examined. A failed power supply makes dozens of nodes unwell.
 const EXAMINED_MAX: usize = 100;
@@ -45,7 +45,7 @@ impl<'a> Intended<'a> {
         let latest = history
             .find(|item| !item.only_looks() && item.account().is_some())
             .and_then(|item| item.account());
-        let account = latest.filter(|_| assessment::running(session).is_none());
+        let account = latest.filter(|_| secrets::running_assessment(session).is_none());
         Self { account, ..Self::of(session.scenario(), session.lesson().solved_at()) }
     }
 

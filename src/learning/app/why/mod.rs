@@ -9,12 +9,11 @@ mod cost;
 mod harm;
 mod history;
 mod intended;
-pub mod listing;
+pub mod obstacle;
 mod question;
 mod root;
-mod row;
+pub mod row;
 mod situation;
-pub mod slip_note;
 
 pub use answer::Answer;
 pub use cost::costs_hint;

@@ -1,8 +1,9 @@
 //! The pieces of an answer, before they are wrapped.
 
-use podlab_explain::diagnosis::Subject;
+use podlab_explain::diagnosis::{Slip, Subject};
 
-use super::listing::Line;
+use crate::listing::{self, Line};
+use crate::locale::Locale;
 use crate::symbols::Meaning;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,4 +47,18 @@ pub enum Mark {
     Earlier,
     Repetition,
     Signal,
+}
+
+/// The same for *why* and `podlab check`, which show no line of a Secret.
+#[must_use]
+pub fn of_slips(slips: &[Slip], locale: &Locale) -> Vec<Row> {
+    let mut of_slips = Vec::new();
+    for slip in slips {
+        of_slips.push(Row::Paragraph(locale.finding(&slip.finding), Meaning::Bad));
+        of_slips.extend((!slip.is_secret).then(|| Row::Listing(listing::of_slip(slip))));
+        of_slips.extend(
+            slip.obstacle.iter().map(|it| Row::Paragraph(locale.finding(it), Meaning::Warning)),
+        );
+    }
+    of_slips
 }

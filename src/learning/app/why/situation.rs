@@ -18,8 +18,9 @@ use podlab_session::workstation::TERMINALS_MAX;
 
 use super::{Intended, Question, is_free};
 use crate::context::Context;
-use crate::guidance::{secrets, story_commands};
+use crate::guidance::story_commands;
 use crate::locale::Locale;
+use crate::secrets;
 use crate::state::command_line::without_kubectl;
 
 /// An error is still in mind after a look at the file and one at the cluster.

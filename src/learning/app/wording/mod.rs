@@ -8,7 +8,5 @@ pub mod control_plane_problem;
 pub mod exceeded_limit;
 pub mod explanation;
 pub mod fault_effect;
-pub mod reference;
 pub mod signal_outcome;
 pub mod status;
-pub mod violation;

@@ -11,6 +11,8 @@ use crate::recording::{Fact, Name, Period, Recording};
 
 /// These images exist only in podlab, so their description is all the truth.
 const OWN_IMAGES: &str = "podlab/";
+/// Its arguments say how much it uses.
+const STRESS_IMAGE: &str = "polinux/stress";
 /// The head of a report lists all calls.
 const CALLS_MAX: usize = 3;
 
@@ -171,7 +173,9 @@ fn may_be_written_for_requests(account: &Account, act: &Act, cluster: &Cluster) 
 fn is_described(workload: &ObjectKey, act: &Act, recorder: &Recorder) -> bool {
     let is_own = |image: &str| {
         let name = image.rsplit_once(':').map_or(image, |(name, _)| name);
-        image.starts_with(OWN_IMAGES) || act.described_images.iter().any(|own| own == name)
+        image.starts_with(OWN_IMAGES)
+            || name == STRESS_IMAGE
+            || act.described_images.iter().any(|own| own == name)
     };
     let pods = recorder.pods_of(workload).filter(|pod| !pod.metadata.is_terminating());
     let mut containers = pods.flat_map(|pod| &pod.spec.containers);

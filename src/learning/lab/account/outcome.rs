@@ -94,6 +94,8 @@ pub enum Unmeasured {
     /// An entry that is no named failure expects an `exitCode`, which is that of a container.
     NoContainerExit,
     NoCheck,
+    /// No command has failed, although an error is expected.
+    NoError,
     NoAnswers,
     NoData,
     /// A check holds, but could not have failed.
@@ -127,6 +129,8 @@ pub enum Warning {
     UnansweredCall { workload: Arc<str>, service: Arc<str>, cause: Vec<Message> },
     /// The file lists this quota after Pods that it would have refused.
     LateQuota(Arc<str>),
+    /// The solution of the last goal has reached it, but requests still fail.
+    Unfixed,
     /// What `podlab lint` says about the timeline.
     Lint(String),
 }
@@ -134,7 +138,7 @@ pub enum Warning {
 impl Unmeasured {
     /// Whether these expectations say that the author meant this to happen.
     pub(crate) fn is_intended_by(self, expected: &Expectation) -> bool {
-        let expects_error = expected.check_failed == Some(true);
+        let expects_error = expected.expects_failed_command() == Some(true);
         match self {
             Self::CommandFailed => expects_error,
             Self::Blocked | Self::NeverReady | Self::NeverComplete | Self::OutdatedModel => {

@@ -194,7 +194,7 @@ fn a_figure_within_its_limit_counts_only_if_nothing_can_hide_more() {
 fn no_expectation_is_met_because_nothing_has_happened() {
     let first_gap = |day: &Day, act: Act, expected: Value| {
         let expected: Expectation = serde_json::from_value(expected).unwrap();
-        judge(&expected, Some(&day.accounts(&[act])[0]), None, 0)[0].measured.err()
+        judge(&expected, Some(&day.accounts(&[act])[0]), None, 0)[0].measured.clone().err()
     };
     let (act, none_lost) = (|| command(10, &[]), || json!({"requestsLost": 0}));
 

@@ -120,8 +120,11 @@ impl Board {
         };
 
         let mut series = running.unwrap_or_else(|| {
-            let recipe =
-                Recipe::of_failure(scenario, challenge.wanted.clone(), Some(challenge.expect));
+            let recipe = Recipe::of_failure(
+                scenario,
+                challenge.wanted.clone(),
+                Some(challenge.expect.clone()),
+            );
             let series = Series::in_cluster(recipe.brief(SimDuration::ZERO), &start);
             Box::new(series.until(|run| !Tried::of(run).is_ok_and(|tried| tried.is_survived())))
         });
@@ -164,7 +167,8 @@ impl Trials for Board {
         let cost = |verdict: &Verdict| {
             let measured = verdict
                 .measured
-                .map_or_else(|_| "not measured".to_owned(), |figure| figure.to_string());
+                .as_ref()
+                .map_or_else(|_| "not measured".to_owned(), ToString::to_string);
             format!("{} {measured} (expected {})", verdict.cost, verdict.expected)
         };
         let rows =

@@ -7,11 +7,11 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{Message, call_of_command};
 use podlab_scenario::experiment::is_experiment;
 use podlab_scenario::failure::{Break, Plan, Progress, Repair, TimedFailure};
-use podlab_scenario::format::{Expectation, ScenarioSpec};
-use podlab_scenario::goal::check::{self, Checked};
+use podlab_scenario::format::{Expectation, Operator, ScenarioSpec};
+use podlab_scenario::goal::check::{self, Checked, Violation};
 use podlab_scenario::schedule::{Cue, Deed, Mend, Schedule};
 use podlab_scenario::script::Effect;
-use podlab_scenario::{Lesson, fault_syntax};
+use podlab_scenario::{Lesson, SolutionState, fault_syntax};
 
 use super::model::{self, Model};
 use super::no_change;
@@ -23,7 +23,7 @@ use crate::mishap::Mishap;
 use crate::recorder::{Recorder, cause_of, first_trouble};
 use crate::recording::{Fact, quotation, shortened};
 use crate::trial::LabError;
-use crate::verdict::{self, CHECK_FAILED, Figure, Verdict};
+use crate::verdict::{self, CHECK_FAILED, ERROR, Figure, GOAL, Verdict};
 
 #[derive(Clone)]
 pub struct Item {
@@ -46,6 +46,14 @@ pub struct Item {
     pub repair_error: Option<String>,
     /// Whether it overlaps with another action in a cluster that is too large for replays.
     pub is_unattributed: bool,
+    /// Whether its expectations count. They do not once a person's solution may have changed its result.
+    pub is_judged: bool,
+    /// Of a goal: whether it was reached. `None` until its step is over.
+    pub is_reached: Option<bool>,
+    /// What was missing from a goal that its solution has not reached.
+    pub shortfall: Option<Violation>,
+    /// What the failure's own check has printed, if it failed.
+    check_error: Option<String>,
     /// That of a user's action.
     pub(crate) standing: Standing,
     /// When its result became final.
@@ -76,6 +84,8 @@ enum State {
     Preparing(usize),
     Begun(usize),
     Checked(Checked),
+    /// A goal that the user has reached, or a check that is not judged.
+    PassedOver,
     Impossible(LabError),
 }
 
@@ -104,6 +114,10 @@ impl Item {
             refusal: None,
             repair_error: None,
             is_unattributed: false,
+            is_judged: true,
+            is_reached: None,
+            shortfall: None,
+            check_error: None,
             standing: Standing::Running,
             closed_at: None,
             state: State::Ahead,
@@ -186,6 +200,27 @@ impl Item {
         }
     }
 
+    pub(super) fn follow_goals(&mut self, lesson: &Lesson, cluster: &Cluster) {
+        let ended =
+            self.cue.goal.filter(|step| *step < lesson.current() && self.is_reached.is_none());
+        if let Some(step) = ended {
+            let has_failed = lesson.steps()[step].solution == SolutionState::Failed;
+            self.is_reached = Some(!has_failed);
+            self.shortfall =
+                has_failed.then(|| check::first_violation(lesson, step, cluster)).flatten();
+        }
+        self.is_judged = lesson.handed_over_at().is_none_or(|at| self.had_ended_by(at));
+    }
+
+    fn had_ended_by(&self, at: SimTime) -> bool {
+        match self.account() {
+            Some(account) => {
+                account.outcome.recovered_after.is_some_and(|span| account.began_at + span < at)
+            }
+            None => self.checked().is_some() || self.error().is_some() && self.is_judged,
+        }
+    }
+
     /// Notes what has been started, before the recorder sees its effects.
     pub(super) fn note_beginnings(&mut self, index: usize, stage: &mut Stage<'_>) {
         self.failure = stage.schedule.failure(index).cloned();
@@ -193,7 +228,7 @@ impl Item {
         match self.state {
             State::Ahead => self.begin(index, stage),
             State::Preparing(act) => self.await_strike(act, stage),
-            State::Begun(_) | State::Checked(_) | State::Impossible(_) => {}
+            State::Begun(_) | State::Checked(_) | State::PassedOver | State::Impossible(_) => {}
         }
 
         if let (
@@ -222,6 +257,15 @@ impl Item {
     fn begin(&mut self, index: usize, stage: &mut Stage<'_>) {
         self.is_of_experiment = stage.lesson.is_some_and(|lesson| is_experiment(lesson.scenario()));
         self.first_cause = stage.recorder.causes_seen();
+
+        if let Some(commands) = stage.schedule.solution(index) {
+            self.cue.deed = Deed::Change(commands.to_vec());
+        }
+        let is_check = matches!(self.cue.deed, Deed::Check(_));
+        if stage.schedule.is_solved_by_user(index) || is_check && !self.is_judged {
+            self.state = State::PassedOver;
+            return;
+        }
 
         if let (Deed::Check(wanted), Some(lesson)) = (&self.cue.deed, stage.lesson) {
             let secrets = &stage.recorder.recording.secrets;
@@ -337,6 +381,12 @@ impl Item {
             // It has not happened, so nothing is charged to it.
             (act.only_looks, act.awaits_repair) = (true, false);
             return self.fail(LabError::Refused(error));
+        }
+        if act.has_check_failed
+            && self.check_error.is_none()
+            && let Progress::CheckFailed(error) = Progress::of(stage.cluster, script)
+        {
+            self.check_error = Some(stage.recorder.recording.secrets.hide(&error));
         }
         if let (Repair::Started { at, script }, true) = (repair, act.awaits_repair) {
             let end = follow_script(script, false, act, stage.recorder, stage.cluster);
@@ -454,8 +504,12 @@ impl Item {
     /// Until the whole programme is over, an account that has ended may go on.
     #[must_use]
     pub fn is_over(&self) -> bool {
+        if self.cue.goal.is_some() && self.is_reached.is_none() {
+            return false;
+        }
         self.error().is_some()
             || self.checked().is_some()
+            || matches!(self.state, State::PassedOver)
             || self.account().is_some_and(|it| it.ending().is_some())
     }
 
@@ -486,7 +540,7 @@ impl Item {
             return match self.state {
                 State::Ahead => Standing::Coming,
                 State::Preparing(_) | State::Begun(_) => Standing::Running,
-                State::Checked(_) => Standing::Finished,
+                State::Checked(_) | State::PassedOver => Standing::Finished,
                 State::Impossible(_) => Standing::Refused,
             };
         };
@@ -578,7 +632,10 @@ impl Item {
     /// Returns its warnings once it is over.
     #[must_use]
     pub(crate) fn warnings(&self) -> Vec<Warning> {
-        let unreached = self.cue.expect.and_then(|expect| self.unreached_warning(&expect));
+        if !self.is_judged {
+            return Vec::new();
+        }
+        let unreached = self.cue.expect.as_ref().and_then(|expect| self.unreached_warning(expect));
         self.account_warning().into_iter().chain(unreached).collect()
     }
 
@@ -586,8 +643,7 @@ impl Item {
     pub(super) fn unreached_warning(&self, expected: &Expectation) -> Option<Warning> {
         let account = self.account().filter(|_| self.is_over())?;
         let workload = account.unreached.as_ref()?;
-        let limits_requests = expected.requests_lost.is_some() || expected.latency_p99.is_some();
-        (limits_requests && account.outcome.requests_lost.value() == Ok(0))
+        (expected.counts_requests() && account.outcome.requests_lost.value() == Ok(0))
             .then(|| Warning::Unreached(workload.name.clone()))
     }
 
@@ -601,42 +657,77 @@ impl Item {
             _ => return Some(warning),
         };
 
-        let is_intended = self.cue.expect.is_some_and(|expect| doubt.is_intended_by(&expect));
+        let is_intended =
+            self.cue.expect.as_ref().is_some_and(|expect| doubt.is_intended_by(expect));
         let is_reported = self.verdicts().iter().any(|verdict| verdict.measured == Err(doubt));
         (!is_intended && !is_reported).then_some(warning)
     }
 
-    /// One for each of its expectations. None is met before the account is complete.
+    /// One for its goal, and one for each of its expectations. None of these is met before the account
+    /// is complete.
     #[must_use]
     pub fn verdicts(&self) -> Vec<Verdict> {
+        let is_reached = self.is_reached.ok_or(Unmeasured::Unfinished);
+        let mut verdicts =
+            Vec::from_iter(self.cue.goal.map(|_| Verdict::of_condition(GOAL, is_reached)));
+        if !self.is_judged {
+            return verdicts;
+        }
+
         if matches!(self.cue.deed, Deed::Check(_)) {
-            let measured = match self.checked() {
+            let holds = match self.checked() {
                 Some(checked) if checked.holds && !checked.doubts.is_empty() => {
                     Err(Unmeasured::ProvesNothing)
                 }
-                Some(checked) => Ok(Figure::Flag(checked.holds)),
+                Some(checked) => Ok(checked.holds),
                 None => Err(Unmeasured::Unfinished),
             };
-            return vec![Verdict { cost: "check", expected: Figure::Flag(true), measured }];
+            return vec![Verdict::of_condition("check", holds)];
         }
 
-        let Some(expected) = &self.cue.expect else { return Vec::new() };
+        let Some(expected) = &self.cue.expect else { return verdicts };
         let account = self.account().filter(|it| it.ending().is_some());
-        let mut verdicts = verdict::judge(expected, account, self.plan(), self.window);
+        verdicts.extend(verdict::judge(expected, account, self.plan(), self.window));
         if self.repair_error.is_some() && account.is_some() {
             let of_commands = verdicts.iter_mut().filter(|verdict| verdict.cost == CHECK_FAILED);
             of_commands.for_each(|verdict| verdict.measured = Ok(Figure::Flag(true)));
         }
+
+        verdicts.extend(expected.error.as_deref().map(|text| Verdict {
+            cost: ERROR,
+            operator: Operator::Equal,
+            expected: Figure::Text(text.into()),
+            measured: match self.error_line(text) {
+                Some(line) => Ok(Figure::Text(line.into())),
+                None if account.is_none() => Err(Unmeasured::Unfinished),
+                None if self.commands.iter().any(|command| command.exit_code.is_none()) => {
+                    Err(Unmeasured::StillRuns)
+                }
+                None => Err(Unmeasured::NoError),
+            },
+        }));
         verdicts
+    }
+
+    /// The line of a failed command that contains this text, or else the first of its error.
+    fn error_line(&self, text: &str) -> Option<&str> {
+        let failed = self.commands.iter().filter(|run| run.exit_code.is_some_and(|code| code != 0));
+        let outputs = Vec::from_iter(failed.map(|run| &run.output).chain(&self.check_error));
+        let mut lines = outputs.iter().flat_map(|output| output.lines());
+        // An error ends the output. What is indented, or a line of a diff, only continues it.
+        let begins_message = |line: &&str| line.starts_with(char::is_alphanumeric);
+        let error = outputs.first().map(|output| output.lines().rfind(begins_message));
+        lines.find(|line| line.contains(text)).or(error.map(Option::unwrap_or_default))
     }
 
     /// What it was told to do and has not done, unless it expects that.
     #[must_use]
     pub fn mishaps(&self) -> Vec<Mishap> {
-        if !self.is_of_experiment {
+        // A solution is judged by its goal.
+        if !self.is_of_experiment || !self.is_judged || self.cue.goal.is_some() {
             return Vec::new();
         }
-        let check_failed = self.cue.expect.and_then(|expect| expect.check_failed);
+        let check_failed = self.cue.expect.as_ref().and_then(Expectation::expects_failed_command);
         let mut mishaps = Vec::new();
 
         // With `checkFailed`, the expectation reports the command.

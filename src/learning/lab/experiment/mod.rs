@@ -58,6 +58,10 @@ pub struct Programme {
     length: Length,
     /// For how long the timeline has waited for the learner.
     paused_for: SimDuration,
+    /// Whether it is waiting now, before a step or for a goal.
+    is_frozen: bool,
+    /// Whether a goal was left to a person. The author cannot know what follows from their solution.
+    pub is_handed_over: bool,
     reviewed_at: SimTime,
     last_step: u64,
     is_over: bool,
@@ -116,7 +120,7 @@ impl Programme {
         let mut programme = Self {
             started_at: lesson.arrived_at(),
             warnings: model::warnings_at_start(lesson.scenario().spec(), cluster),
-            expected: lesson.scenario().spec().expect,
+            expected: lesson.scenario().spec().expect.clone(),
             ..Self::new(lesson.scenario(), &Played::in_lesson(lesson, cluster), length)
         };
         if !programme.items.is_empty() {
@@ -159,6 +163,8 @@ impl Programme {
             acts: Vec::new(),
             length,
             paused_for: SimDuration::ZERO,
+            is_frozen: false,
+            is_handed_over: false,
             reviewed_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
             is_over: false,
@@ -235,7 +241,7 @@ impl Programme {
 
         let mut whole = whole::account(&self.recorder, &self.items, cluster);
         let expectations =
-            self.items.iter().filter_map(|item| item.cue.expect).chain(self.expected);
+            self.items.iter().filter_map(|item| item.cue.expect.as_ref()).chain(&self.expected);
         if self.fixed_end().is_some()
             && expectations.into_iter().any(|expect| expect.requests_lost.is_some())
         {
@@ -247,14 +253,27 @@ impl Programme {
         }
         self.whole = Some(whole);
         self.warnings.extend(self.unreached_warning());
+        self.warnings.extend(self.unfixed_warning());
+    }
+
+    /// Warns of a goal that is too weak to tell whether its own solution works.
+    fn unfixed_warning(&self) -> Option<Warning> {
+        let last = self.items.iter().rposition(|item| item.cue.goal.is_some())?;
+        let (goal, later) = (&self.items[last], &self.items[last + 1..]);
+        let is_last_change = later.iter().all(|item| item.account().is_none() || item.only_looks());
+
+        let mut lanes = self.recording().lanes();
+        let still_fails = lanes.any(|(_, lane)| lane.last().state.has(Ailment::Losing));
+        let is_reached = goal.is_judged && goal.is_reached == Some(true);
+        (is_reached && is_last_change && still_fails).then_some(Warning::Unfixed)
     }
 
     /// Warns if `spec.expect` limits requests, and none reached the target of any failure.
     fn unreached_warning(&self) -> Option<Warning> {
-        let expected = self.expected?;
+        let expected = self.expected.as_ref()?;
         let failures = self.items.iter().filter(|item| item.is_failure() && !item.only_looks());
         let each: Vec<_> =
-            failures.map(|item| item.unreached_warning(&expected)).collect::<Option<_>>()?;
+            failures.map(|item| item.unreached_warning(expected)).collect::<Option<_>>()?;
 
         let is_new =
             |warning: &Warning| !self.items.iter().any(|item| item.warnings().contains(warning));
@@ -304,7 +323,8 @@ impl Programme {
     /// One for each field of `spec.expect`.
     #[must_use]
     pub fn verdicts_of_whole(&self) -> Vec<Verdict> {
-        self.expected.map_or_else(Vec::new, |it| verdict::judge(&it, self.whole.as_ref(), None, 0))
+        let expected = self.expected.as_ref().filter(|_| !self.is_handed_over);
+        expected.map_or_else(Vec::new, |it| verdict::judge(it, self.whole.as_ref(), None, 0))
     }
 
     /// Those of the entries, and then those of the whole run.
@@ -334,6 +354,27 @@ impl Programme {
         begun
             .map(|it| 1 + it.account().map_or(0, Account::length) + usize::from(it.is_over()))
             .sum()
+    }
+
+    /// How far the clock of the timeline has come.
+    pub(crate) fn played_for(&self) -> SimDuration {
+        self.recording().until.since(self.started_at + self.paused_for)
+    }
+
+    /// The number by which screens and reports call an item, from 1: that of the step to which it
+    /// belongs, or without steps its place in the timeline.
+    #[must_use]
+    pub fn number_of(&self, index: usize) -> usize {
+        if !self.scenario.spec().is_narrated() {
+            return index + 1;
+        }
+        self.items[..=index].iter().rev().find_map(|item| item.cue.step).unwrap_or(0) + 1
+    }
+
+    /// The index of the item with which a step begins.
+    #[must_use]
+    pub fn item_of_step(&self, step: usize) -> Option<usize> {
+        self.items.iter().position(|item| item.cue.step == Some(step))
     }
 
     fn acted_at(&self) -> SimTime {
@@ -387,11 +428,15 @@ impl Programme {
 
     /// Takes in what has happened since the last call. `actions` are those of a user.
     pub(crate) fn record(&mut self, played: &Played<'_>, actions: &mut [&mut Item]) {
-        let Played { schedule, cluster, .. } = *played;
-        self.paused_for = schedule.paused_for();
+        let Played { schedule, cluster, lesson } = *played;
+        (self.paused_for, self.is_frozen) = (schedule.paused_for(), schedule.is_frozen());
+        self.is_handed_over = lesson.is_some_and(|lesson| lesson.handed_over_at().is_some());
         let mut items = std::mem::take(&mut self.items);
         for (index, item) in items.iter_mut().enumerate() {
             item.cue.at = schedule.time_of(index);
+            if let Some(lesson) = lesson {
+                item.follow_goals(lesson, cluster);
+            }
         }
 
         let (known, count) = (self.acts.len(), schedule.begun_count().min(items.len()));
@@ -437,6 +482,7 @@ impl Programme {
     fn is_due_to_end(&mut self, cluster: &Cluster) -> bool {
         let now = cluster.now();
         match self.length {
+            _ if self.is_frozen => return false,
             Length::Fixed(span) => return now >= self.started_at + self.paused_for + span,
             Length::Brief { lasting } => return self.has_brief_result(cluster, lasting),
             Length::Full => {}

@@ -110,7 +110,8 @@ pub(super) fn typed_since(cluster: &Cluster, from: SimTime) -> Vec<Step> {
     let terminals = (0..TERMINALS_MAX).filter_map(|number| cluster.workstation().terminal(number));
     let mut steps = Vec::new();
     for command in terminals.flat_map(|terminal| terminal.screen().commands().iter()) {
-        if command.started_at >= from && Effect::of(&command.line) == Effect::Change {
+        if command.started_at >= from && Effect::of_typed(&command.line, cluster) == Effect::Change
+        {
             let commands = vec![command.line.to_string()];
             steps.push(Step { at: command.started_at, kind: StepKind::Typed, commands });
         }

@@ -144,7 +144,7 @@ fn corrected(members: &[Member<'_>], name: &str) -> Result<usize, String> {
         [] => {
             let near = suggest::closest(name, members.iter().map(|it| &*it.key.name));
             let hint = near.map_or_else(String::new, |near| format!("; did you mean {near}?"));
-            Err(format!("no workload \"{name}\" has a Pod when the experiment starts{hint}"))
+            Err(format!("no workload \"{name}\" has a Pod when the scenario starts{hint}"))
         }
     }
 }

@@ -14,12 +14,17 @@ impl Bundler<'_> {
     /// To be called once the learner's `files` are known.
     pub(super) fn solution_files(&mut self, document: &mut Value) -> Result<(), LoadFailure> {
         let Some(folder) = self.folder else { return Ok(()) };
-        let lists =
-            [("solutions", "run"), ("wrong", "run"), ("steps", "solution")].map(|(list, field)| {
-                items(document, &format!("/spec/{list}"))
-                    .into_iter()
-                    .map(move |item| format!("{item}/{field}"))
-            });
+        let lists = [
+            ("solutions", "run"),
+            ("wrong", "run"),
+            ("steps", "solution"),
+            ("timeline", "solution"),
+        ]
+        .map(|(list, field)| {
+            items(document, &format!("/spec/{list}"))
+                .into_iter()
+                .map(move |item| format!("{item}/{field}"))
+        });
 
         for script in lists.into_iter().flatten() {
             for pointer in items(document, &script) {

@@ -1,5 +1,6 @@
 //! Texts of a lesson that are Markdown files, or sections of one, and the pictures in them.
 
+use crate::origins::steps;
 use serde_json::Value;
 
 use super::{Bundler, has_extension, parent};
@@ -98,7 +99,7 @@ impl Bundler<'_> {
 /// The pointers of the texts that may be long enough for a file.
 fn long_texts(document: &Value) -> Vec<String> {
     let mut texts = vec!["/spec/debrief".to_owned()];
-    for step in items(document, "/spec/steps") {
+    for step in steps(document) {
         let fields = ["say", "notes", "predict/because", "task/explanation"];
         texts.extend(fields.map(|field| format!("{step}/{field}")));
 
@@ -107,7 +108,6 @@ fn long_texts(document: &Value) -> Vec<String> {
         }
     }
 
-    texts.extend(items(document, "/spec/timeline").into_iter().map(|entry| entry + "/say"));
     texts.extend(items(document, "/spec/wrong").into_iter().map(|wrong| wrong + "/because"));
     texts
 }

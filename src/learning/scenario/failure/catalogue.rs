@@ -92,6 +92,12 @@ pub fn search<'f>(failures: &[&'f Failure], typed: &str) -> Vec<&'f Failure> {
     found.into_iter().map(|(_, failure)| failure).collect()
 }
 
+/// Whether it fits what was typed only if that has a typo.
+#[must_use]
+pub fn is_guessed(failure: &Failure, typed: &str) -> bool {
+    typed.to_lowercase().split_whitespace().any(|word| fit(failure, word) == Some(Fit::Typo))
+}
+
 /// Whether this is its name or its first word.
 #[must_use]
 pub fn is_named(failure: &Failure, typed: &str) -> bool {

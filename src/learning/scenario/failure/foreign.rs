@@ -70,5 +70,5 @@ pub fn advice(object: &Value) -> Option<String> {
             Some(entry) => format!("the nearest entry of its timeline is {{at: 10s, {entry}}}"),
             None => "`podlab break` lists the failures for its timeline".to_owned(),
         };
-    Some(format!("`podlab new NAME --experiment` writes an experiment, and {nearest}"))
+    Some(format!("`podlab new NAME --experiment` writes a scenario, and {nearest}"))
 }

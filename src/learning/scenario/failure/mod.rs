@@ -23,7 +23,7 @@ mod timed;
 mod variable;
 
 pub use application::{is_installed, is_of_application, is_pod_of_application};
-pub use catalogue::{BUILT_IN_TEXT, all, built_in, find, is_named, search};
+pub use catalogue::{BUILT_IN_TEXT, all, built_in, find, is_guessed, is_named, search};
 pub(crate) use database::{DATABASE_PORTS, is_server};
 pub use database::{UnkeptData, host_data_folder, is_database, unkept_data};
 pub use manifest::{budgets_of, hook_lacks_shell};

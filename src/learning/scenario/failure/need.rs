@@ -127,7 +127,7 @@ impl Need {
             Self::Pod | Self::Workload => {
                 "`podlab why --in SCENARIO` or `podlab check FOLDER` explains why a Pod is not ready"
             }
-            Self::Memory => "a placeholder uses less, unless `images` describes its program",
+            Self::Memory => "this image uses less, unless `images` describes its program",
             Self::ReadinessProbe => "add a `readinessProbe` to the container",
             Self::Visitors => "`load` sends some to a URL",
             Self::Quota => "add one to the manifests, in the namespace of the target",

@@ -86,6 +86,12 @@ impl TimedFailure {
         (Self { plan: Arc::clone(plan), script, repair }, input)
     }
 
+    pub(crate) fn postpone_repair(&mut self, span: SimDuration) {
+        if let Repair::DueAt(due) = &mut self.repair {
+            *due += span;
+        }
+    }
+
     /// The input that repairs it, once that is due.
     pub(crate) fn repair_if_due(&mut self, cluster: &Cluster) -> Option<Input> {
         let now = cluster.now();

@@ -11,7 +11,7 @@ use super::condition::Condition;
 use crate::goal::target::Target;
 use crate::lint::finding::path_of;
 use crate::load_failure::{Complaint, Flaw, LoadFailure};
-use crate::origins::{Origins, items, pointer_step, set_ups};
+use crate::origins::{Origins, items, pointer_step, set_ups, steps};
 
 pub(crate) const EXAMPLE: &str = "for example: {deployment/web: {ready: 2}, pvc/data: Bound}";
 /// podlab's own limit. The conditions are joined into one expression, whose depth is limited.
@@ -120,7 +120,7 @@ pub(crate) fn refuse_mistakes(document: &Value, origins: &Origins) -> Result<(),
     for set_up in set_ups(document) {
         checks.extend(within(format!("{set_up}/timeline"), "check"));
     }
-    for step in items(document, "/spec/steps") {
+    for step in steps(document) {
         checks.extend([format!("{step}/goal/check"), format!("{step}/goal/always")]);
         checks.extend(within(format!("{step}/goal/parts"), "check"));
         checks.extend(within(format!("{step}/hints"), "when"));
@@ -194,6 +194,8 @@ impl JsonSchema for Check {
                     "pending": number("The number of Pods in the phase Pending."),
                     "restarts": number("The number of container restarts in all Pods."),
                     "exitCode": number("The exit code of the container that exited last."),
+                    "exitReason": {"type": "string", "description": "The reason of that exit, such as OOMKilled, Error or Completed."},
+                    "event": {"type": "string", "description": "The reason of an Event about the object, its ReplicaSets or its Pods, such as FailedScheduling."},
                     "endpoints": number("The number of ready endpoints of a Service."),
                 },
             },

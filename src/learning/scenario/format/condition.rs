@@ -1,5 +1,7 @@
 //! One condition of a plain check, such as `ready: ">= 2"`, and the expression that it compiles to.
 
+use super::comparison::Operator;
+use crate::goal::event_reasons;
 use serde_json::Value;
 
 use podlab_model::{Kind, Quantity, suggest};
@@ -12,8 +14,9 @@ use crate::goal::{ObservedObjects, Reading};
 
 const ABSENT: &str = "absent";
 const PRESENT: &str = "present";
-/// The longer ones come first, since `>=` begins with `>`.
-const OPERATORS: [&str; 6] = [">=", "<=", "!=", "==", ">", "<"];
+/// Those of `state.terminated`. The container runtime gives the first four, and the kubelet the others.
+const EXIT_REASONS: [&str; 6] =
+    ["Completed", "Error", "OOMKilled", "StartError", "ContainerStatusUnknown", "Unknown"];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Condition {
@@ -33,7 +36,7 @@ pub struct Condition {
 
 /// What a value is compared with.
 struct Comparison {
-    operator: &'static str,
+    operator: Operator,
     operand: String,
 }
 
@@ -88,11 +91,18 @@ impl Condition {
         let value_type = adapt(&field, target, value_type, &mut comparison)?;
         condition.expression = comparison.expression(&call, name, value, value_type)?;
 
+        if field == Field::Event {
+            // The field lists the reasons of all Events, and one of them has to match.
+            let negation = if comparison.operator == Operator::NotEqual { "!" } else { "" };
+            let listed = literal(&format!(", {},", comparison.operand));
+            condition.expression = format!("{negation}(', ' + {call} + ',').contains({listed})");
+        }
+
         // A cordon does not revive a node. `Ready` stays exact, so that it detects a cordon.
         let may_be_node = target.kinds().contains(&Kind::Node);
         let Comparison { operator, operand } = comparison;
         if field == Field::Status && may_be_node && matches!(&*operand, "NotReady" | "Unknown") {
-            let negation = if operator == "!=" { "!" } else { "" };
+            let negation = if operator == Operator::NotEqual { "!" } else { "" };
             condition.expression =
                 format!("{negation}({call} in ['{operand}', '{operand}{CORDONED}'])");
         }
@@ -143,7 +153,7 @@ fn describe(target: &Target, name: &str, field: &Field) -> Result<FieldPath, Str
                 }),
             };
         }
-        Field::Status => ValueType::Text,
+        Field::Status | Field::ExitReason | Field::Event => ValueType::Text,
         _ => ValueType::Integer,
     };
 
@@ -236,9 +246,29 @@ fn adapt(
             return Ok(usual);
         }
         (Field::Status, status) => return check_status(target.kind, status).map(|()| usual),
+        (Field::ExitReason, reason) => return check_exit_reason(reason).map(|()| usual),
+        (Field::Event, reason) => return check_event_reason(reason).map(|()| usual),
         _ => return Ok(usual),
     }
     Ok(ValueType::Boolean)
+}
+
+fn check_exit_reason(reason: &str) -> Result<(), String> {
+    if EXIT_REASONS.contains(&reason) {
+        return Ok(());
+    }
+    Err(format!("no container exits with `{reason}`; the reasons are {}", EXIT_REASONS.join(", ")))
+}
+
+/// With `!=`, a misspelt reason would always pass.
+fn check_event_reason(reason: &str) -> Result<(), String> {
+    match event_reasons::meant_by(reason) {
+        Some(meant) => Err(format!("no Event has the reason `{reason}`; did you mean `{meant}`?")),
+        None if reason.is_empty() || !reason.chars().all(char::is_alphanumeric) => Err(format!(
+            "`{reason}` is not a reason; write the column REASON of `kubectl events`, such as FailedScheduling"
+        )),
+        None => Ok(()),
+    }
 }
 
 fn check_status(kind: Option<Kind>, status: &str) -> Result<(), String> {
@@ -259,8 +289,7 @@ fn check_status(kind: Option<Kind>, status: &str) -> Result<(), String> {
 
 impl Comparison {
     fn of(text: &str) -> Self {
-        let split = |operator| Some((operator, text.strip_prefix(operator)?));
-        let (operator, operand) = OPERATORS.into_iter().find_map(split).unwrap_or(("==", text));
+        let (operator, operand) = Operator::split(text).unwrap_or((Operator::Equal, text));
         Self { operator, operand: operand.trim().to_owned() }
     }
 
@@ -273,7 +302,7 @@ impl Comparison {
         value_type: ValueType,
     ) -> Result<String, String> {
         let Self { operator, operand } = self;
-        let is_equality = matches!(*operator, "==" | "!=");
+        let is_equality = operator.is_equality();
         let refusal = |wanted: &str| Err(format!("`{name}` cannot be {written}; write {wanted}"));
 
         match value_type {

@@ -270,6 +270,9 @@ impl TryFrom<WrittenPart> for GoalPart {
         let expect = expect.filter(|it| *it != Expectation::default());
         let expect =
             expect.ok_or("a part with `break` needs `expect`, such as {requestsLost: 0}")?;
+        if expect.error.is_some() {
+            return Err("a part with `break` cannot expect an `error`; write `checkFailed`");
+        }
         let wanted = Break { failure, target, lasts: lasts.map(|span| span.0), ..Break::default() };
         let challenge = Some(Challenge { wanted, expect });
         Ok(Self { expr: "true".into(), points: points.max(1), challenge, ..part })

@@ -6,7 +6,9 @@
 
 mod amount;
 pub(crate) mod check;
+mod comparison;
 mod condition;
+mod expectation;
 mod field_path;
 mod goal;
 mod image;
@@ -16,6 +18,7 @@ mod step_solutions;
 mod tests;
 mod time;
 mod timeline;
+mod timeline_steps;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,7 +42,9 @@ use super::text::Text;
 use super::variant::Variant;
 pub use amount::{Amount, Share};
 pub use check::Check;
+pub use comparison::Operator;
 pub use condition::Condition;
+pub use expectation::{Bound, Expectation, Seconds};
 pub use goal::{Goal, GoalPart};
 pub use image::Image;
 pub(crate) use question::RightOption;
@@ -48,9 +53,10 @@ pub(crate) use question::{number_answer_commands, resolve_answers};
 pub use step_solutions::WAIT_FOR_STEP;
 pub(crate) use step_solutions::complete_steps;
 pub use time::{Duration, Offset};
-pub use timeline::{Expectation, NewNodes, TimelineEntry};
+pub use timeline::{NewNodes, TimelineEntry};
+pub(crate) use timeline_steps::steps_from_timeline;
 
-/// A lesson or an experiment in one YAML file.
+/// A scenario in one YAML file.
 #[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ScenarioFile {
@@ -90,7 +96,7 @@ pub struct Metadata {
     pub labels: BTreeMap<String, String>,
 }
 
-/// A lesson has a story in `steps`. Without them it is an experiment: a cluster, and the failures in
+/// With `steps`, the learner sets the pace. Without them, it is a cluster, and the failures in
 /// its `timeline`.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -99,7 +105,7 @@ pub struct Metadata {
     "dependentRequired" = {"steps": ["title"], "pages": ["title"]},
 ))]
 pub struct ScenarioSpec {
-    /// What it is called. An experiment needs none.
+    /// What it is called. Only a scenario with `steps` needs one.
     #[serde(default)]
     pub title: Text,
     /// One sentence for the list of scenarios.
@@ -151,11 +157,11 @@ pub struct ScenarioSpec {
     /// How long the cluster runs before the learner arrives, such as `30s`.
     #[serde(default = "default_settle")]
     pub settle: Duration,
-    /// How long an experiment runs, such as `10m`. Without it, the run goes on for two minutes after
+    /// How long a timeline runs, such as `10m`. Without it, the run goes on for two minutes after
     /// its last entry, and longer while Kubernetes is waiting for something.
     #[serde(default)]
     pub duration: Option<Duration>,
-    /// Corrects what an experiment assumes of the workloads for which stand-ins run, by `NAME` or
+    /// Corrects what a scenario assumes of the workloads for which stand-ins run, by `NAME` or
     /// `NAMESPACE/NAME`.
     #[serde(default)]
     pub workloads: BTreeMap<String, Correction>,
@@ -163,13 +169,13 @@ pub struct ScenarioSpec {
     /// and no causes, and Pods are scheduled and started without the usual delays.
     #[serde(default)]
     pub fast_start: bool,
-    /// What happens by itself, counted from the learner's arrival or the start of the experiment.
+    /// What happens by itself, counted from the learner's arrival or the start of the scenario.
     #[serde(default)]
     pub timeline: Vec<TimelineEntry>,
-    /// What the whole run of an experiment may cost.
+    /// What the whole run of a scenario may cost.
     #[serde(default)]
     pub expect: Option<Expectation>,
-    /// Other set-ups in which an experiment plays the same timeline, to be compared with it.
+    /// Other set-ups in which a scenario plays the same timeline, to be compared with it.
     #[serde(default)]
     pub variants: Vec<Variant>,
     /// In a variant: how hard each failure has struck in the file as it is, by the index of its cue.
@@ -251,7 +257,7 @@ pub struct Load {
     pub from: Option<String>,
 }
 
-/// One step of the story.
+/// One step of a lesson. An entry of a timeline with `say`, `predict` or `goal` is a step too.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Step {
@@ -288,6 +294,32 @@ pub struct Step {
     /// For the trainer, in Markdown. No learner gets them.
     #[serde(default)]
     pub notes: Text,
+    /// The index of the timeline's entry, if the step is written as one.
+    #[serde(skip)]
+    pub entry: Option<usize>,
+}
+
+impl ScenarioSpec {
+    /// Whether its steps are entries of its timeline, and so begin by the clock.
+    #[must_use]
+    pub fn is_narrated(&self) -> bool {
+        self.steps.first().is_some_and(|step| step.entry.is_some())
+    }
+
+    /// The index of the step that an entry of the timeline is.
+    #[must_use]
+    pub fn step_of_entry(&self, entry: usize) -> Option<usize> {
+        self.steps.iter().position(|step| step.entry == Some(entry))
+    }
+
+    /// The JSON pointer of a step in the file.
+    #[must_use]
+    pub fn step_pointer(&self, index: usize) -> String {
+        match self.steps.get(index).and_then(|step| step.entry) {
+            Some(entry) => format!("/spec/timeline/{entry}"),
+            None => format!("/spec/steps/{index}"),
+        }
+    }
 }
 
 /// A step of an assessment.

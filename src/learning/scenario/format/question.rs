@@ -126,26 +126,27 @@ impl Visitor<'_> for RightOptionVisitor {
 
 /// Looks up the answer of each question, and refuses the first that is none of its options.
 pub(crate) fn resolve_answers(spec: &mut ScenarioSpec) -> Result<(), Flaw> {
-    for (index, step) in spec.steps.iter_mut().enumerate() {
-        let Some(question) = &mut step.predict else { continue };
+    for index in 0..spec.steps.len() {
+        let step = &spec.step_pointer(index);
+        let Some(question) = &mut spec.steps[index].predict else { continue };
         question.answer = match &question.written_answer {
             RightOption::Index(option) => *option,
             RightOption::Text(answer) => {
-                question.index_of(answer).ok_or_else(|| unknown_answer(index, question, answer))?
+                question.index_of(answer).ok_or_else(|| unknown_answer(step, question, answer))?
             }
         };
     }
     Ok(())
 }
 
-fn unknown_answer(step: usize, question: &Predict, answer: &str) -> Flaw {
+fn unknown_answer(step: &str, question: &Predict, answer: &str) -> Flaw {
     let texts = question.options.iter().flat_map(Choice::texts);
     let hint = match suggest::closest(answer, texts) {
         Some(close) => format!("did you mean \"{close}\"?"),
         None => "copy the text of the right option".to_owned(),
     };
     Flaw {
-        pointer: format!("/spec/steps/{step}/predict/answer"),
+        pointer: format!("{step}/predict/answer"),
         message: format!("\"{answer}\" is not one of the options"),
         hint: Some(hint),
     }

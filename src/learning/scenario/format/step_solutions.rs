@@ -26,7 +26,9 @@ pub(crate) fn complete_steps(spec: &mut ScenarioSpec) -> Result<(), Flaw> {
         }
     }
 
-    if spec.solutions.is_empty() && spec.steps.iter().any(|step| !step.solution.is_empty()) {
+    // A timeline plays the solutions of its steps by itself.
+    let has_solutions = spec.steps.iter().any(|step| !step.solution.is_empty());
+    if spec.solutions.is_empty() && has_solutions && !spec.is_narrated() {
         let mut run = Vec::new();
         for (number, step) in (1_usize..).zip(&spec.steps) {
             run.extend(step.solution.iter().cloned());

@@ -1,4 +1,4 @@
-//! An entry of the timeline, and what it expects of its failure.
+//! An entry of the timeline.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, de};
@@ -9,7 +9,8 @@ use podlab_engine::SimDuration;
 
 use super::amount::Amount;
 use super::check::Check;
-use super::time::{Duration, Offset, span_of};
+use super::time::{Duration, Offset};
+use super::{Expectation, Goal, Hint, Predict};
 use crate::text::Text;
 
 /// Something that happens by itself.
@@ -22,9 +23,22 @@ pub struct TimelineEntry {
     /// answered that step's question. If the step has no question, it pauses until the step is done.
     #[serde(default)]
     pub after_step: Option<usize>,
-    /// In an experiment: what happens next, and what to watch. The app pauses before the entry to show it.
+    /// What happens next, and what to watch, in Markdown. The app pauses before the entry to show it.
     #[serde(default)]
-    pub say: Text,
+    pub(crate) say: Text,
+    /// A question that is asked before the entry runs, and answered after its result.
+    #[serde(default)]
+    pub(crate) predict: Option<Predict>,
+    /// What the viewer has to make true after the entry has run. Until then the cluster keeps
+    /// running, and the timeline waits.
+    #[serde(default)]
+    pub(crate) goal: Option<Goal>,
+    /// Help with the goal, from a nudge to the whole answer.
+    #[serde(default)]
+    pub(crate) hints: Vec<Hint>,
+    /// Commands that reach the goal, one after another. `podlab run` plays them.
+    #[serde(default)]
+    pub(crate) solution: Vec<String>,
     /// A failure of the lab, such as `pending` or `sigterm`. `podlab break` lists them.
     #[serde(default, rename = "break")]
     pub failure: Option<String>,
@@ -47,7 +61,7 @@ pub struct TimelineEntry {
     /// The failure or the fault is repaired this long after it has begun.
     #[serde(default, rename = "for")]
     pub lasts: Option<Duration>,
-    /// In an experiment: what this entry may cost.
+    /// The impact that this entry must have. If it only has a `goal`, that of its `solution`.
     #[serde(default)]
     pub expect: Option<Expectation>,
     /// What breaks or is mended.
@@ -62,12 +76,22 @@ pub struct TimelineEntry {
     /// Nodes that join the cluster: a number of nodes like its first, or a pool as in `cluster`.
     #[serde(default)]
     pub add_nodes: Option<NewNodes>,
-    /// In an experiment: what has to be true at this time.
+    /// What has to be true at this time.
     #[serde(default)]
     pub check: Option<Check>,
 }
 
 impl TimelineEntry {
+    /// Whether it changes or checks the cluster by itself.
+    pub(crate) fn has_deed(&self) -> bool {
+        self.failure.is_some()
+            || self.fault.is_some()
+            || self.add_nodes.is_some()
+            || self.check.is_some()
+            || !self.apply.is_empty()
+            || !self.run.is_empty()
+    }
+
     /// The fault, the manifests and the commands of each entry, to search them for names.
     pub(crate) fn changes(timeline: &[Self]) -> Value {
         timeline.iter().map(|entry| json!([entry.fault, entry.apply, entry.run])).collect()
@@ -101,57 +125,5 @@ impl<'de> Deserialize<'de> for NewNodes {
         value.as_u64().and_then(|it| it.try_into().ok()).map(Self::Count).ok_or_else(|| {
             de::Error::custom(format!("{value} is neither a number nor one pool; use a value such as 2 or {{name: large, count: 2}}"))
         })
-    }
-}
-
-/// What a failure may cost. A cost that was not measured never meets its expectation.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-pub struct Expectation {
-    /// The visitors lose at most this many requests, or this share of them.
-    pub requests_lost: Option<Amount>,
-    /// 99 of 100 requests take at most this long.
-    pub latency_p99: Option<Duration>,
-    /// Whether a database or a volume loses its data.
-    pub data_lost: Option<bool>,
-    /// Whether all is well again when the account ends.
-    pub recovered: Option<bool>,
-    /// All is well again after at most this many seconds.
-    #[serde(deserialize_with = "seconds")]
-    #[schemars(extend("type" = ["integer", "string"]))]
-    pub seconds_to_recover: Option<u64>,
-    /// The workload has no ready Pod for at most this many seconds.
-    #[serde(deserialize_with = "seconds")]
-    #[schemars(extend("type" = ["integer", "string"]))]
-    pub seconds_without_pod: Option<u64>,
-    /// kubectl can change nothing for at most this many seconds.
-    #[serde(deserialize_with = "seconds")]
-    #[schemars(extend("type" = ["integer", "string"]))]
-    pub seconds_without_changes: Option<u64>,
-    /// The slowest container stops within this many seconds.
-    #[serde(deserialize_with = "seconds")]
-    #[schemars(extend("type" = ["integer", "string"]))]
-    pub seconds_to_stop: Option<u64>,
-    /// The slowest container exits with this code.
-    pub exit_code: Option<i32>,
-    /// Whether the failure's last command fails, such as the drain or the search for lost data.
-    pub check_failed: Option<bool>,
-    /// The visitors send at most this many requests while the account lasts.
-    pub requests_sent: Option<u64>,
-    /// The account ends after at most this many seconds.
-    #[serde(deserialize_with = "seconds")]
-    #[schemars(extend("type" = ["integer", "string"]))]
-    pub seconds_watched: Option<u64>,
-}
-
-/// `30`, or the same with its unit.
-fn seconds<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u64>, D::Error> {
-    let value = Value::deserialize(deserializer)?;
-    let whole = span_of(&value).filter(|span| *span == SimDuration::from_secs(span.as_secs()));
-    match value.as_u64().or(whole.map(SimDuration::as_secs)) {
-        None if !value.is_null() => Err(de::Error::custom(format!(
-            "{value} is not a number of seconds; use a value such as 30 or 2m"
-        ))),
-        seconds => Ok(seconds),
     }
 }

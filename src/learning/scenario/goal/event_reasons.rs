@@ -46,7 +46,7 @@ const OF_STATUS: [(&str, &str); 6] = [
 ];
 
 /// `None` if the reason is known, or resembles no known one.
-pub(super) fn meant_by(written: &str) -> Option<&'static str> {
+pub(crate) fn meant_by(written: &str) -> Option<&'static str> {
     let known = || KNOWN.split_whitespace();
     if known().any(|reason| reason == written) {
         return None;

@@ -17,7 +17,7 @@ use super::call::{self, Argument, Call, PodFilter};
 use super::demands::{self, Demand};
 use super::doubt::Doubt;
 use super::environment::ENVIRONMENT;
-use super::field::Field;
+
 use super::resolver::Resolver;
 use super::target::Target;
 use super::type_check::TypeCheck;
@@ -431,10 +431,10 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
             return dependencies.kinds.extend(target.kinds());
         }
         Ok(Call::Field { target, field, .. }) => {
-            dependencies
-                .kinds
-                .extend(field.kinds_of(&target).into_iter().chain(field.source_kind()));
-            dependencies.exits |= field == Field::ExitCode;
+            dependencies.kinds.extend(
+                field.kinds_of(&target).into_iter().chain(field.source_kinds().iter().copied()),
+            );
+            dependencies.exits |= field.is_of_exit();
             let pods = PodFilter::OfWorkload(target.name);
             return dependencies.pods.push((target.namespace.unwrap_or_default(), pods));
         }

@@ -32,6 +32,10 @@ pub(crate) enum Field {
     Pending,
     Restarts,
     ExitCode,
+    /// Of the same exit, such as `OOMKilled`.
+    ExitReason,
+    /// The reasons of the Events about an object, its ReplicaSets and its Pods, joined by `, `.
+    Event,
     /// The number of ready endpoints of a Service.
     Endpoints,
     /// A path into the object, such as `status.used[requests.cpu]`.
@@ -53,13 +57,15 @@ pub enum Reading {
 
 impl Field {
     /// The fields that podlab computes, by their names.
-    pub(crate) const COMPUTED: [(&str, Self); 6] = [
+    pub(crate) const COMPUTED: [(&str, Self); 8] = [
         ("status", Self::Status),
         ("ready", Self::Ready),
         ("pending", Self::Pending),
         ("restarts", Self::Restarts),
         ("exitCode", Self::ExitCode),
+        ("exitReason", Self::ExitReason),
         ("endpoints", Self::Endpoints),
+        ("event", Self::Event),
     ];
 
     pub(crate) fn named(name: &str) -> Self {
@@ -72,9 +78,9 @@ impl Field {
         match self {
             Self::Status => status_column(kind).is_some(),
             Self::Ready => has_pods || kind == Kind::Node,
-            Self::Pending | Self::Restarts | Self::ExitCode => has_pods,
+            Self::Pending | Self::Restarts | Self::ExitCode | Self::ExitReason => has_pods,
             Self::Endpoints => kind == Kind::Service,
-            Self::Path(_) => true,
+            Self::Event | Self::Path(_) => true,
         }
     }
 
@@ -89,12 +95,24 @@ impl Field {
         Some(pointer_of_field(path))
     }
 
-    /// The kind of the other objects from which it is computed.
-    pub(super) fn source_kind(&self) -> Option<Kind> {
+    /// The kinds of the other objects from which it is computed.
+    pub(super) fn source_kinds(&self) -> &'static [Kind] {
         match self {
-            Self::Ready | Self::Pending | Self::Restarts => Some(Kind::Pod),
-            Self::Endpoints => Some(Kind::EndpointSlice),
-            Self::Status | Self::ExitCode | Self::Path(_) => None,
+            Self::Ready | Self::Pending | Self::Restarts => &[Kind::Pod],
+            Self::Endpoints => &[Kind::EndpointSlice],
+            Self::Event => &[Kind::Event, Kind::ReplicaSet],
+            Self::Status | Self::ExitCode | Self::ExitReason | Self::Path(_) => &[],
+        }
+    }
+
+    pub(super) fn is_of_exit(&self) -> bool {
+        matches!(self, Self::ExitCode | Self::ExitReason)
+    }
+
+    fn read_exit(&self, exit: &ContainerExit) -> Reading {
+        match self {
+            Self::ExitReason => Reading::Text(exit.reason.to_string()),
+            _ => Reading::Number(exit.code.into()),
         }
     }
 
@@ -104,12 +122,13 @@ impl Field {
             Lookup::Found(object) => object,
             Lookup::Ambiguous => return Reading::Ambiguous,
             // A deleted Pod is gone within a second of its exit.
-            Lookup::Missing if *self == Self::ExitCode && kinds.contains(&Kind::Pod) => {
+            Lookup::Missing if self.is_of_exit() && kinds.contains(&Kind::Pod) => {
                 let is_own = |exit: &ContainerExit, _: &ObjectKey| {
                     *exit.pod == target.name
                         && target.namespace.as_ref().is_none_or(|own| **own == *exit.namespace)
                 };
-                return exit_code(observed, &is_own).map_or(Reading::NoObject, Reading::Number);
+                return last_exit(observed, &is_own)
+                    .map_or(Reading::NoObject, |exit| self.read_exit(exit));
             }
             Lookup::Missing => return Reading::NoObject,
         };
@@ -128,14 +147,15 @@ impl Field {
             (Self::Ready, _) => count(pods().filter(|pod| pod.is_ready()).count()),
             (Self::Pending, _) => count(pods().filter(|pod| pod.phase() == "Pending").count()),
             (Self::Restarts, _) => Reading::Number(pods().map(restarts).sum()),
-            (Self::ExitCode, _) => {
+            (Self::ExitCode | Self::ExitReason, _) => {
                 let key = object.key();
                 let is_own = |exit: &ContainerExit, workload: &ObjectKey| {
                     *exit.namespace == *key.namespace
                         && (*workload == key || key.kind == Kind::Pod && *exit.pod == *key.name)
                 };
-                exit_code(observed, &is_own).map_or(Reading::Unset, Reading::Number)
+                last_exit(observed, &is_own).map_or(Reading::Unset, |exit| self.read_exit(exit))
             }
+            (Self::Event, _) => Reading::Text(event_reasons(object, observed)),
             (Self::Endpoints, _) => count(ready_endpoints(object, observed)),
             (Self::Path(path), _) => match object.to_value().pointer(&pointer_of_field(path)) {
                 None | Some(Value::Null) => Reading::Unset,
@@ -181,21 +201,56 @@ fn restarts(pod: &Pod) -> i64 {
     all.map(|container| i64::from(container.restart_count)).sum()
 }
 
-/// The exit code of the Pod in which a container exited last. If its containers disagree, a code
-/// other than 0 wins, so that a clean sidecar does not hide a killed program.
-fn exit_code(
-    observed: &ObservedObjects,
+/// The exit in the Pod in which a container exited last. If its containers disagree, a code other
+/// than 0 wins, so that a clean sidecar does not hide a killed program.
+fn last_exit<'o>(
+    observed: &'o ObservedObjects,
     is_own: &dyn Fn(&ContainerExit, &ObjectKey) -> bool,
-) -> Option<i64> {
+) -> Option<&'o ContainerExit> {
     let newest_first = || {
         let all = observed.exits().with_workloads().rev();
-        all.filter(|(exit, workload)| is_own(exit, workload)).map(|(exit, _)| exit)
+        all.filter(|(exit, workload)| is_own(exit, workload)).map(|(exit, _)| &**exit)
     };
-    let pod = &newest_first().next()?.pod;
+    let last = newest_first().next()?;
 
     let mut seen = SortedSet::new();
-    let latest = newest_first().filter(|exit| exit.pod == *pod && seen.insert(&exit.container));
-    Some(latest.map(|exit| exit.code).find(|code| *code != 0).unwrap_or(0).into())
+    let mut latest =
+        newest_first().filter(|exit| exit.pod == last.pod && seen.insert(&exit.container));
+    Some(latest.find(|exit| exit.code != 0).unwrap_or(last))
+}
+
+fn event_reasons(object: &Object, observed: &ObservedObjects) -> String {
+    let key = object.key();
+    let mut owners = vec![key.clone()];
+    for found in observed.list(Kind::ReplicaSet, &key.namespace) {
+        let owner = found.object.meta().controller();
+        if owner.is_some_and(|owner| owner.uid == object.uid()) {
+            owners.push(found.object.key());
+        }
+    }
+    // A Pod may be gone, so it is known by its name: that of its controller, and a suffix.
+    let has_pods =
+        |owner: &&ObjectKey| WORKLOADS.contains(&owner.kind) && owner.kind != Kind::Deployment;
+    let is_own = |kind: &str, name: &str| {
+        let stem = name.rsplit_once('-').filter(|_| kind == "Pod").map(|(stem, _)| stem);
+        owners.iter().any(|owner| owner.kind.name() == kind && *owner.name == *name)
+            || owners.iter().filter(has_pods).any(|owner| Some(&*owner.name) == stem)
+    };
+
+    let mut reasons = SortedSet::new();
+    for found in observed.list(Kind::Event, &key.namespace) {
+        let Object::Event(event) = &found.object else { continue };
+        let about = &event.involved_object;
+        if about
+            .kind
+            .as_deref()
+            .zip(about.name.as_deref())
+            .is_some_and(|(kind, name)| is_own(kind, name))
+        {
+            reasons.extend(event.reason.as_deref());
+        }
+    }
+    if reasons.is_empty() { "none".to_owned() } else { Vec::from_iter(reasons).join(", ") }
 }
 
 fn ready_endpoints(service: &Object, observed: &ObservedObjects) -> usize {

@@ -20,7 +20,7 @@ pub mod container_exit;
 mod demands;
 mod doubt;
 mod environment;
-mod event_reasons;
+pub(crate) mod event_reasons;
 pub mod expression;
 pub(crate) mod field;
 mod functions;

@@ -98,7 +98,10 @@ impl Lint<'_> {
                 // The text of an option is no command before the loader has numbered it.
                 let entries =
                     entries.iter().enumerate().filter(|(_, it)| !it.starts_with("answer "));
-                lines.extend(placed(&format!("/spec/steps/{index}/{field}"), entries));
+                lines.extend(placed(
+                    &format!("{}/{field}", self.scenario.spec().step_pointer(index)),
+                    entries,
+                ));
             }
             if step.setup.iter().any(|line| line.starts_with("wait-goal")) {
                 let message =

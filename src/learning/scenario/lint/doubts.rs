@@ -37,7 +37,7 @@ impl Lint<'_> {
                 let hint =
                     "also require a Pod, for example with {ready: \">= 1\"} or `.size() > 0`";
                 self.warning(
-                    &format!("/spec/steps/{index}/goal"),
+                    &format!("{}/goal", scenario.spec().step_pointer(index)),
                     "this goal is also reached if there are no Pods to check",
                     hint.to_owned(),
                 );

@@ -24,7 +24,9 @@ impl Lint<'_> {
     /// Without `has_definitions`, a part of the starting cluster could not be read.
     pub(super) fn goals(&mut self, has_definitions: bool) {
         let scenario = self.scenario;
-        let knows_all_told = has_definitions && !self.gaps.touch_any(&["summary", "steps"]);
+        let knows_all_told = has_definitions && !self.gaps.touch_any(&["summary", "steps"])
+ // The viewer of a timeline has watched what its failures have changed.
+ && !scenario.spec().is_narrated();
         let mut told = self.told_at_start();
 
         for (index, step) in scenario.spec().steps.iter().enumerate() {
@@ -33,7 +35,7 @@ impl Lint<'_> {
                 told.add(part.unmet.get(Language::English));
             }
 
-            let at = format!("/spec/steps/{index}/goal");
+            let at = format!("{}/goal", scenario.spec().step_pointer(index));
             if let Some(goal) = step.goal.as_ref().filter(|_| scenario.goal_parts(index).is_empty())
             {
                 self.conditions(&at, &goal.expr);

@@ -141,6 +141,7 @@ fn check_at(stage: Stage, scenario: &Scenario, gaps: &Gaps) -> Vec<Finding> {
     if is_stepless(scenario) {
         lint.experiment();
         lint.failures();
+        lint.timed_steps();
     } else {
         lint.steps();
         lint.answers();
@@ -348,8 +349,28 @@ impl<'s> Lint<'s> {
         }
 
         for (index, step) in steps.iter().enumerate() {
-            self.step(&format!("/spec/steps/{index}"), step);
+            self.step(&scenario.spec().step_pointer(index), step);
         }
+    }
+
+    /// Entries that only narrate are not held to the rules of a lesson's texts.
+    fn timed_steps(&mut self) {
+        let spec = self.scenario.spec();
+        if spec.steps.iter().all(|step| step.predict.is_none() && step.goal.is_none()) {
+            return;
+        }
+
+        for (index, step) in spec.steps.iter().enumerate() {
+            let at = spec.step_pointer(index);
+            self.step(&at, step);
+            if step.goal.is_some() && step.solution.is_empty() && !self.gaps.touch(&at) {
+                let hint = "add the commands that reach it, as in solution: [kubectl scale deployment/web --replicas=2]";
+                self.error(&format!("{at}/goal"), "this goal has no `solution`", hint.to_owned());
+            }
+        }
+        self.numbered_answers();
+        self.texts();
+        self.translations();
     }
 
     fn is_exam_question(&self, step: &Step) -> bool {
@@ -375,7 +396,7 @@ impl<'s> Lint<'s> {
                     format!("there is no option {} (they are counted from 0)", predict.answer);
                 self.error(&format!("{at}/predict/answer"), message, None);
             }
-            if predict.because.is_empty() {
+            if predict.because.is_empty() && step.entry.is_none() {
                 let hint = "say in a sentence why the answer is right".to_owned();
                 self.warning(&format!("{at}/predict"), "the question is missing `because`", hint);
             }
@@ -395,7 +416,7 @@ impl<'s> Lint<'s> {
         }
 
         let Some(goal) = &step.goal else { return };
-        if step.hints.len() != HINTS && !is_task && is_whole("hints") {
+        if step.hints.len() != HINTS && !is_task && step.entry.is_none() && is_whole("hints") {
             let hint = "three: a nudge, a direction, the answer".to_owned();
             self.warning(
                 at,

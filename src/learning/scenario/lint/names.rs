@@ -53,7 +53,11 @@ impl Lint<'_> {
     fn names_in(&mut self, at: &str, expression: &Expression, known: &SortedSet<&str>) {
         let loads: Vec<String> =
             self.scenario.spec().load.iter().map(|load| load.name.clone()).collect();
-        for name in expression.loads().filter(|name| !loads.contains(name)) {
+        // Without `load`, a timeline gets clients that are named after its Services.
+        let has_visitors = self.scenario.spec().defaults.is_some_and(|own| own.has_visitors);
+        let exists =
+            |name: &String| loads.contains(name) || has_visitors && known.contains(&**name);
+        for name in expression.loads().filter(|name| !exists(name)) {
             let hint = if loads.is_empty() {
                 "add it under `load:`".to_owned()
             } else {

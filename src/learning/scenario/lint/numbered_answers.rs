@@ -10,7 +10,10 @@ impl Lint<'_> {
         let spec = self.scenario.spec();
         for (index, step) in spec.steps.iter().enumerate() {
             if let Some(question) = &step.predict {
-                self.number_of_question(&format!("/spec/steps/{index}/predict/answer"), question);
+                self.number_of_question(
+                    &format!("{}/predict/answer", spec.step_pointer(index)),
+                    question,
+                );
             }
         }
 

@@ -68,10 +68,17 @@ impl<'s> Lint<'s> {
             if cluster.stand_in_images { known.with_stand_ins() } else { Catalogue::clone(&known) }
         });
 
+        let spec = scenario.spec();
+        let has_goal = spec.is_narrated() && spec.steps.iter().any(|step| step.goal.is_some());
         let mut told = SortedSet::new();
         for listed in &stock.listed {
             for Need { wanted, pointer } in needs_of(&listed.object) {
                 if !stock.lacks(&wanted, listed) || !told.insert(wanted.in_any_namespace()) {
+                    continue;
+                }
+
+                // What a timeline breaks before a goal is there to be fixed.
+                if has_goal && matches!(listed.site, Site::Timeline) {
                     continue;
                 }
 

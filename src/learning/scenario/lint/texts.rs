@@ -34,12 +34,9 @@ impl Lint<'_> {
             self.warning("/spec", "there is no debrief", hint);
         }
 
-        for (index, entry) in scenario.spec().timeline.iter().enumerate() {
-            self.text(&format!("/spec/timeline/{index}/say"), &entry.say, false);
-        }
         for (index, step) in spec.steps.iter().enumerate() {
-            let at = format!("/spec/steps/{index}");
-            self.text(&format!("{at}/say"), &step.say, true);
+            let at = spec.step_pointer(index);
+            self.text(&format!("{at}/say"), &step.say, step.entry.is_none());
             if let Some(predict) = &step.predict {
                 self.text(&format!("{at}/predict/ask"), &predict.ask, true);
                 self.text(&format!("{at}/predict/because"), &predict.because, false);

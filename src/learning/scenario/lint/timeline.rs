@@ -24,7 +24,7 @@ impl Lint<'_> {
         let is_whole = !self.gaps.touch_any(&["timeline", "steps", "failures"]);
         if cues(self.scenario).is_empty() && is_whole {
             let hint = "add timeline: [{at: 10s, break: pending}]; a lesson has `steps` instead";
-            self.warning("/spec", "nothing happens in this experiment", hint.to_owned());
+            self.warning("/spec", "nothing happens in this scenario", hint.to_owned());
         }
         if self.gaps.is_empty() && !self.scenario.spec().variants.is_empty() {
             self.variants();
@@ -66,9 +66,9 @@ impl Lint<'_> {
                 self.wanted_failure(&at, &wanted, has_definitions);
             }
 
-            let expected = entry.expect;
+            let expected = entry.expect.as_ref();
             let pointer = format!("{at}/expect");
-            if expected == Some(Expectation::default())
+            if expected == Some(&Expectation::default())
                 && !self.gaps.has_unknown_field(&pointer)
                 && !self.gaps.touch(&pointer)
             {
@@ -79,11 +79,9 @@ impl Lint<'_> {
                 );
             }
 
-            let does_nothing = scenario.break_of(index).is_none()
-                && entry.add_nodes.is_none()
-                && entry.fault.is_none()
-                && entry.apply.is_empty()
-                && entry.run.is_empty();
+            let step =
+                scenario.spec().step_of_entry(index).map(|step| &scenario.spec().steps[step]);
+            let does_nothing = !entry.has_deed() && step.is_none_or(|step| step.goal.is_none());
             if expected.is_some()
                 && does_nothing
                 && !self.gaps.has_unknown_field(&at)
@@ -146,11 +144,9 @@ impl Lint<'_> {
         let url = service.map_or_else(|| "http://web.default".to_owned(), url_of);
         let hint = format!("add load: [{{name: visitors, target: \"{url}\"}}]");
 
-        let counts_requests =
-            |expect: &Expectation| expect.requests_lost.is_some() || expect.latency_p99.is_some();
         let mut rows = board::challenges(scenario);
         if let Some((step, (part, _))) =
-            board::step_of(scenario).zip(rows.find(|(_, row)| counts_requests(&row.expect)))
+            board::step_of(scenario).zip(rows.find(|(_, row)| row.expect.counts_requests()))
         {
             let at = format!("/spec/steps/{step}/goal/parts/{part}/expect");
             self.error(&at, "no client sends requests, so this can never be met", hint);

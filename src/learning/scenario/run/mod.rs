@@ -7,6 +7,7 @@ mod shell;
 #[cfg(test)]
 mod tests;
 
+use super::timed_steps::Pacing;
 use std::sync::Arc;
 
 use podlab_cluster::workstation::{WordCall, word_calls};
@@ -117,6 +118,7 @@ impl Run {
     fn begin(scenario: Arc<Scenario>, cluster: Cluster) -> Self {
         let mut lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
         lesson.words.is_scripted = true;
+        lesson.set_pacing(Pacing::Unattended);
         let mut run = Self {
             reader: ScriptReader::of(&scenario),
             scenario,
@@ -355,7 +357,7 @@ impl Run {
         }
     }
 
-    fn run_while(&mut self, time_limit: SimDuration, condition: impl Fn(&Self) -> bool) {
+    pub(super) fn run_while(&mut self, time_limit: SimDuration, condition: impl Fn(&Self) -> bool) {
         let end = self.cluster.now() + time_limit;
         while self.cluster.now() < end && condition(self) {
             let next = (self.cluster.now() + OBSERVE_INTERVAL).min(end);
@@ -384,6 +386,7 @@ impl Run {
             let now = self.cluster.now();
             // A page starts scripts when it opens, so it waits for `next`.
             if self.scenario.pages().is_some()
+                || self.lesson.is_timed()
                 || is_busy(&self.lesson)
                 || !self.lesson.act(LessonAction::Advance, now)
             {

@@ -1,5 +1,6 @@
 //! The one answer to "does this command change anything?", as far as its text tells.
 
+use podlab_cluster::{Cluster, workstation};
 use podlab_guest_words::Word;
 use podlab_kubectl::commands::{is_name, is_read_only};
 use podlab_kubectl::words::quoted;
@@ -52,6 +53,17 @@ impl Effect {
     /// The greatest effect of any command in a text of bash.
     #[must_use]
     pub fn of(text: &str) -> Self {
+        Self::with_app_words(text, &[])
+    }
+
+    /// The same for a line that was typed on the workstation of this cluster. A word of the app, such
+    /// as `repair`, changes nothing by itself: what it causes is an input of its own.
+    #[must_use]
+    pub fn of_typed(line: &str, cluster: &Cluster) -> Self {
+        Self::with_app_words(line, workstation::app_words(cluster))
+    }
+
+    fn with_app_words(text: &str, app_words: &[String]) -> Self {
         let Ok(outline) = outline_of(text) else { return Self::Change };
         let of_syntax = if outline.writes_files {
             Self::Change
@@ -60,7 +72,11 @@ impl Effect {
         } else {
             Self::Nothing
         };
-        outline.calls.iter().map(Self::of_call).fold(of_syntax, Self::max)
+        let effect = |call: &Call| match call.words.first() {
+            Some(Some(program)) if app_words.contains(program) => Self::Session,
+            _ => Self::of_call(call),
+        };
+        outline.calls.iter().map(effect).fold(of_syntax, Self::max)
     }
 
     fn of_call(call: &Call) -> Self {

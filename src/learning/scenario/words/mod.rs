@@ -86,7 +86,7 @@ pub fn not_available(call: &WordCall) -> Input {
         return call.reply(1, text);
     }
 
-    let name = call.word.name();
+    let name = call.name();
     call.reply(1, format!("podlab: `{name}` is not available here; it needs `podlab play`\n"))
 }
 
@@ -305,6 +305,9 @@ impl Lesson {
     }
 
     fn next_word(&self) -> Result<Option<LessonAction>, Refusal> {
+        if self.is_timed() {
+            return Ok(self.next_action());
+        }
         // For a script, the steps without a goal are read as soon as they begin.
         let reads_at_once = self.words.is_scripted && self.scenario.pages().is_none();
         if reads_at_once || self.is_sandbox() || self.is_finished() {

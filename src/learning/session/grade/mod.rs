@@ -8,7 +8,7 @@ use podlab_engine::SimDuration;
 use podlab_scenario::class_exam::lacks_answers;
 use podlab_scenario::experiment::{is_only_read, is_stepless, is_watched};
 use podlab_scenario::teaching::{self};
-use podlab_scenario::{GoalState, Language, Lesson, Miss, waiver};
+use podlab_scenario::{GoalState, Language, Lesson, Miss, SolutionState, waiver};
 use serde::{Deserialize, Serialize};
 
 pub use self::csv::{csv_text, to_csv};
@@ -162,6 +162,7 @@ impl Grade {
 
         let actions = Actions::of(session);
         let teachers_wrong_answers = actions.book(&mut goals);
+        let forfeited = forfeit_seen_solutions(&mut goals, lesson, &class);
         let teachers = TeachersPart::take_out(&mut goals, lesson, &actions, &share, &questions);
 
         let divergence = seconds.map(|seconds| {
@@ -192,7 +193,7 @@ impl Grade {
             limit_notes(session),
             teachers.notes,
             waiver_notes(lesson),
-            skip_notes(lesson),
+            skip_notes(lesson, &class),
             shortfalls,
         ];
         let is_only_shown = is_only_read(session.scenario()) || is_stepless(session.scenario());
@@ -206,7 +207,7 @@ impl Grade {
             solved: (!goals.is_empty() || is_watched || is_only_shown && lesson.is_finished())
                 && goals.iter().all(|goal| goal.result == GoalResult::Reached),
             finished: is_watched || lesson.is_finished(),
-            points: score.points.saturating_sub(teachers.points),
+            points: score.points.saturating_sub(teachers.points + forfeited),
             points_max: score.points_max,
             seconds: session.elapsed().as_secs(),
             goals,
@@ -266,11 +267,36 @@ fn limit_notes(session: &Session) -> Vec<String> {
     notes.collect()
 }
 
-/// In a story of pages, it is the learner who skips.
-fn skip_notes(lesson: &Lesson) -> Vec<String> {
-    let steps = (0..lesson.steps().len()).filter(|_| lesson.scenario().pages().is_none());
-    let skipped = steps.filter(|step| lesson.is_skipped(*step));
-    skipped.map(|step| format!("step {}: skipped to catch up, and not counted", step + 1)).collect()
+fn skip_notes(lesson: &Lesson, class: &ClassRecord) -> Vec<String> {
+    let mut notes = Vec::new();
+    for step in 0..lesson.steps().len() {
+        if has_seen_solution(lesson, class, step) {
+            notes.push(format!("step {}: the solution was shown, so it is not counted", step + 1));
+        // In a story of pages, it is the learner who skips.
+        } else if lesson.is_skipped(step) && lesson.scenario().pages().is_none() {
+            notes.push(format!("step {}: skipped to catch up, and not counted", step + 1));
+        }
+    }
+    notes
+}
+
+/// The class's server hands a solution out like a hint after the last, and remembers it after a rewind.
+fn has_seen_solution(lesson: &Lesson, class: &ClassRecord, step: usize) -> bool {
+    let hints = lesson.scenario().spec().steps[step].hints.len();
+    lesson.steps()[step].solution != SolutionState::Hidden
+        || lesson.is_timed() && class.hints.get(&step).is_some_and(|count| *count > hints)
+}
+
+/// Returns the points of the goals that were reached after their solutions had been seen.
+fn forfeit_seen_solutions(goals: &mut [GoalGrade], lesson: &Lesson, class: &ClassRecord) -> u32 {
+    let mut points = 0;
+    for goal in goals.iter_mut().filter(|goal| goal.result == GoalResult::Reached) {
+        if has_seen_solution(lesson, class, goal.step - 1) {
+            (goal.result, goal.reached_seconds) = (GoalResult::NotReached, None);
+            points += lesson.points_earned(goal.step - 1);
+        }
+    }
+    points
 }
 
 fn waiver_notes(lesson: &Lesson) -> Vec<String> {
@@ -336,7 +362,13 @@ fn question_grades(
         questions.push(QuestionGrade {
             step: index + 1,
             ask: question.ask.get(language).to_owned(),
-            chosen: class.answers.get(&index).copied().or(own),
+            // A question that was skipped has a choice beyond its options.
+            chosen: class
+                .answers
+                .get(&index)
+                .copied()
+                .or(own)
+                .filter(|option| *option < question.options.len()),
             right: question.answer,
         });
     }

@@ -50,7 +50,7 @@ impl TeachersPart {
             } else if points > 0 {
                 format!("points earned by the teacher, and not counted: {points}")
             } else if count > 0 {
-                format!("commands and faults of the teacher, left out: {count}")
+                format!("actions of the teacher, not counted as the learner's: {count}")
             } else {
                 continue;
             };

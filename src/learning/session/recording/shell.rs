@@ -4,7 +4,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
 use podlab_kubectl::words;
 use podlab_model::{Kind, ObjectKey, Pod};
-use podlab_scenario::script::only_looks;
+use podlab_scenario::script::{Effect, only_looks};
 use podlab_terminal::{Command, Terminal};
 
 use super::actions::{is_refusal, patch_to, portable_command, with_script, without_name_of};
@@ -24,7 +24,9 @@ pub(super) fn lines(
     let output = terminal.output(command);
     let status = command.ending.and_then(|ending| ending.status);
     let was_refused = status == Some(NOT_FOUND) || status == Some(1) && is_refusal(&output);
-    if was_refused && !command.has_got_keys || only_looks(&command.line) {
+    // A script has no app that could answer its words.
+    let is_app_word = Effect::of(&command.line) != Effect::of_typed(&command.line, &past.cluster);
+    if was_refused && !command.has_got_keys || is_app_word || only_looks(&command.line) {
         return Some(Vec::new());
     }
 

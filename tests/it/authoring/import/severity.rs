@@ -149,10 +149,7 @@ fn a_database_is_told_where_its_data_lies() {
     assert_check(&[("db.yaml", &text)], 0, &texts);
 
     let (_, told) = podlab(folder(&[("db.yaml", &text)]).path(), "break sigterm --from app");
-    assert!(
-        told.contains("/var/lib/postgresql/data") && told.contains("db lost a test record"),
-        "{told}"
-    );
+    assert!(told.contains("/var/lib/postgresql/data") && told.contains("db lost data"), "{told}");
 }
 
 #[slow]

@@ -2,36 +2,36 @@
 
 use podlab_app::plain::block::Block;
 use podlab_engine::SimDuration;
+use podlab_plain::PlainMode;
 use podlab_scenario::Language;
 use podlab_session::attempt::Attempt;
 use podlab_session::grade::Grade;
-use podlab_tui::App;
-use podlab_tui::plain::PlainMode;
+use podlab_tui::TerminalApp;
 
 use super::shop_session;
 use crate::harness::{assert_shows, at_home, press, slow};
 
-fn wait(app: &mut App, seconds: u64) {
+fn wait(app: &mut TerminalApp, seconds: u64) {
     for _ in 0..seconds * 10 {
         app.tick(100_000);
     }
 }
 
-fn in_shop() -> App {
+fn in_shop() -> TerminalApp {
     let mut app = at_home();
     app.attach(shop_session());
-    app.settle();
+    app.follow_session();
     app
 }
 
-fn at_first_step() -> App {
+fn at_first_step() -> TerminalApp {
     let mut app = in_shop();
     wait(&mut app, 5);
     press(&mut app, "enter");
     app
 }
 
-fn grade(app: &App) -> Grade {
+fn grade(app: &TerminalApp) -> Grade {
     let text = app.session().unwrap().attempt_text();
     Grade::of(Attempt::parse("attempt", &text).unwrap(), Language::English).unwrap()
 }

@@ -10,12 +10,12 @@ use podlab_cli::attempt_folder::AttemptFolder;
 use podlab_engine::{Seed, Sort};
 use podlab_scenario::load::load;
 use podlab_session::attempt::{AttemptStore, Summary};
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 
 use super::{SAMPLE, replay};
 use crate::harness::{Terminal, assert_shows, at_home, keys_in, podlab, press, slow, sweep};
 
-pub(super) fn started(folder: &Path) -> App {
+pub(super) fn started(folder: &Path) -> TerminalApp {
     let mut app = at_home();
     app.keep_attempts_in(Box::new(AttemptFolder::new(folder.to_owned())));
     app
@@ -43,7 +43,7 @@ fn home_offers_to_go_on_and_starting_over_loses_nothing() {
     assert_shows(&mut app, "wait:100ms", "You are back at 0:21.");
     let screen = press(&mut app, "'get configmaps -o name' enter wait:1s");
     assert!(screen.contains("configmap/kept\n") && !screen.contains("undone"), "{screen}");
-    assert_shows(&mut app, "? q", "Resume at step 1/6");
+    assert_shows(&mut app, "? q down enter", "Resume at step 1/6");
     assert_shows(&mut app, "R 'get configmap kept' enter wait:1s", "NotFound");
     assert_eq!(names(folder.path()), ["first-pod-2.jsonl", "first-pod-3.jsonl"]);
 }
@@ -68,7 +68,7 @@ fn two_apps_in_one_lesson_keep_an_attempt_each_and_a_damaged_one_is_left_alone()
     fs::write(folder.path().join("first-pod-1.jsonl"), "{damaged\n").unwrap();
     let mut first = started(folder.path());
     assert_shows(&mut first, "3 enter", "the saved attempt cannot be read");
-    press(&mut started(folder.path()), "3 enter 'get second' enter ? q");
+    press(&mut started(folder.path()), "3 enter 'get second' enter ? q down enter");
     press(&mut first, "'get first' enter ? : 'home' enter");
     let texts: Vec<_> = names(folder.path())
         .iter()
@@ -198,7 +198,7 @@ fn a_full_disk_is_told_keeps_what_was_there_and_catches_up() {
     press(&mut app, "3 enter 'get pods' enter wait:1s");
     is_full.set(true);
     assert_shows(&mut app, "'get nodes' enter wait:1s", "cannot be saved right now");
-    assert_shows(&mut app, "? q", "This attempt is not saved");
+    assert_shows(&mut app, "? q down enter", "This attempt is not saved");
     assert_shows(&mut app, "wait:30s", "Your work is not saved");
     assert_eq!(commands(), 1);
     is_full.set(false);

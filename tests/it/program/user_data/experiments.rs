@@ -44,7 +44,7 @@ fn a_changed_experiment_starts_from_its_file_and_offers_the_edits_made_in_the_ap
     let folder = tempfile::tempdir().unwrap();
     write_experiment(folder.path(), "day", "red");
     let mut terminal = play(folder.path());
-    terminal.types("edit\r").sees("GNU nano").types("\x18").sees("$ nano");
+    terminal.types("edit-scenario\r").sees("GNU nano").types("\x18").sees("$ nano");
     terminal
         .types("sed -i s/red/green/ experiment.yaml; echo do''ne\r")
         .sees("done")
@@ -110,7 +110,7 @@ fn no_way_of_saving_writes_a_secret_from_another_file() {
 
     let mut terminal = play(folder.path());
     terminal.types("save\r").sees("day-1.yaml");
-    terminal.types("edit\r").sees("GNU nano").types("\x18").sees("$ nano");
+    terminal.types("edit-scenario\r").sees("GNU nano").types("\x18").sees("$ nano");
     terminal.types("echo '# mine' >> experiment.yaml; echo do''ne\r").sees("done").types("again\r");
     terminal.types("save experiment.yaml\r").sees("Saved experiment.yaml");
     quit(terminal);

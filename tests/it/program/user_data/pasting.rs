@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 use podlab_tui::event::Event;
 
 use super::LESSON;
@@ -12,7 +12,7 @@ use crate::harness::{assert_shows, at_home, press, slow};
 const MANIFEST: &str =
     "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
 
-fn in_lesson(keys: &str) -> App {
+fn in_lesson(keys: &str) -> TerminalApp {
     let mut app = at_home();
     app.open(Arc::new(podlab_scenario::load::load("flag.yaml", LESSON).unwrap())).unwrap();
     press(&mut app, keys);
@@ -31,11 +31,11 @@ fn a_megabyte_can_be_pasted_into_every_line_of_input() {
     // The shell's line holds a million characters.
     let text = format!("{}the-end", "x".repeat(999_990));
     let mut app = in_lesson("");
-    for opening in ["? :", "? : 'pods' enter /", "x", "esc"] {
+    for opening in ["? ':pods' enter /", "? x", "esc"] {
         press(&mut app, opening);
         app.on(Event::Paste(text.clone()));
         let screen = press(&mut app, "backspace 'D'").replace("┃\n│", "").replace("│\n│", "");
-        assert!(opening == "x" || screen.contains("xthe-enD"), "{opening}\n{screen}");
+        assert!(opening == "? x" || screen.contains("xthe-enD"), "{opening}\n{screen}");
         press(&mut app, "enter wait:50ms");
     }
 }
@@ -52,14 +52,14 @@ fn a_long_paste_that_arrives_as_keys_is_taken_whole() {
 
 #[test]
 fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
-    let saved = |app: &mut App| {
+    let saved = |app: &mut TerminalApp| {
         press(app, "ctrl-s wait:50ms");
         let file = app.session().unwrap().cluster().workstation().read_file("new.yaml").unwrap();
         String::from_utf8(file.to_vec()).unwrap()
     };
 
     let mut app = in_lesson("");
-    app.on_burst(as_keys(&format!(";nano new.yaml\n{MANIFEST}")));
+    app.on_burst(as_keys(&format!("nano new.yaml\n{MANIFEST}")));
     assert_eq!(saved(&mut app), MANIFEST);
 
     app.on_burst(as_keys("status:\n"));

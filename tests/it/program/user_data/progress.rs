@@ -8,7 +8,7 @@ use podlab_cli::attempt_folder::AttemptFolder;
 use podlab_cli::play::Options;
 use podlab_cli::progress_file::ProgressFile;
 use podlab_session::{Progress, ProgressStore};
-use podlab_tui::App;
+use podlab_tui::TerminalApp;
 use podlab_tui::theme::Theme;
 
 use super::{LESSON, folder_with, names, read};
@@ -16,7 +16,7 @@ use crate::harness::{assert_shows, keys_in, new_app, press};
 
 const SOLVE: &str = "'create configmap flag' enter wait:1s";
 
-fn at_home(data: &Path) -> App {
+fn at_home(data: &Path) -> TerminalApp {
     let progress = Some(data.join("progress.json"));
     let options =
         Options { seed: 1, speed: 1_000, language: None, progress, theme: Theme::detect(|_| None) };
@@ -25,14 +25,14 @@ fn at_home(data: &Path) -> App {
     app
 }
 
-fn play(app: &mut App, name: &str) {
+fn play(app: &mut TerminalApp, name: &str) {
     let lesson = podlab_scenario::load::load(
         "flag.yaml",
         &LESSON.replace("name: flag", &format!("name: {name}")),
     );
     app.play(Arc::new(lesson.unwrap())).unwrap();
     app.finish_loading();
-    app.settle();
+    app.follow_session();
 }
 
 fn is_solved(data: &Path, name: &str) -> bool {
@@ -113,8 +113,8 @@ fn progress_that_cannot_be_read_is_shown_as_not_saved_until_it_can_be() {
 /// A file that is damaged meanwhile refuses the progress as a full disk does.
 #[test]
 fn progress_that_could_not_be_saved_is_saved_when_it_can_be_and_at_the_end() {
-    let paused = |app: &mut App| _ = press(app, "? space wait:1s");
-    for later in [paused, App::close_attempt] {
+    let paused = |app: &mut TerminalApp| _ = press(app, "? space wait:1s");
+    for later in [paused, |app: &mut TerminalApp| app.close_attempt()] {
         let data = folder_with(LESSON);
         let file = data.path().join("progress.json");
         let mut app = at_home(data.path());

@@ -92,6 +92,9 @@ fn look<'a>(run: &Run, theme: Theme, locale: &'a Locale) -> Look<'a> {
         zero,
         chosen: None,
         changes: Vec::new(),
+        countdowns: Vec::new(),
+        has_headline: true,
+        problem: None,
     }
 }
 

@@ -70,9 +70,12 @@ fn the_lab_shows_its_masters_its_quota_and_its_calls_in_every_pane() {
                 && ["pods 4 of 8", "pods 4/8"].iter().any(|it| shown.contains(it)),
             "{shown}"
         );
-        assert_eq!(shown.matches("→ db").count(), 2, "{shown}");
+        assert_eq!(shown.matches("→ db").count() + shown.matches("calls db").count(), 2, "{shown}");
     }
 
     super::play(&mut run, &["kubectl scale statefulset db --replicas=0", "sleep 10"]);
-    super::assert_seen(&run, &options, &["→ db ✘"], &[]);
+    for size in [super::LARGE, super::SMALL] {
+        let shown = super::seen(&run, &options, size);
+        assert!(shown.contains("→ db ✘") || shown.contains("calls ✘ db"), "{shown}");
+    }
 }

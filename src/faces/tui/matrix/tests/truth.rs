@@ -3,6 +3,7 @@
 use ratatui::layout::Size;
 
 use podlab_model::{Kind, ObjectKey};
+use podlab_picture::problem::{self, Extent, Problem};
 use podlab_picture::{Mark, Options, Picture, Show};
 use podlab_scenario::run::Run;
 use podlab_test_macros::slow;
@@ -208,18 +209,22 @@ fn the_ruler_follows_the_pod_that_was_deleted_last() {
 fn the_first_lost_request_of_a_slow_client_is_not_every_request() {
     let mut run = served(1);
     play(&mut run, &["kubectl delete service web"]);
-    let news = |run: &Run| seen(run, &Options::default(), LARGE).lines().last().unwrap().to_owned();
+    let extent = |run: &Run| {
+        let problems = problem::all(&Picture::of(run.cluster(), &Options::default()));
+        problems.into_iter().find_map(|problem| match problem {
+            Problem::Losing { extent, .. } => Some(extent),
+            _ => None,
+        })
+    };
     for _ in 0..30 {
-        if !news(&run).contains("Client") {
+        if extent(&run).is_none() {
             play(&mut run, &["wait 200ms"]);
         }
     }
-    assert!(news(&run).contains("some requests failed"), "{}", news(&run));
+    assert_eq!(extent(&run), Some(Extent::Some));
 
     play(&mut run, &["wait 9s"]);
-    assert_says(&run, &["all requests fail. "], &[]);
-    let symptoms = Options { symptoms_only: true, ..Options::default() };
-    assert!(seen(&run, &symptoms, LARGE).trim_end().ends_with("all requests fail."));
+    assert_eq!(extent(&run), Some(Extent::All));
 }
 
 #[slow]

@@ -1,23 +1,20 @@
-//! The teacher's list of seats, with those who need help on top. A seat shows this screen, empty,
-//! until its lesson has come.
+//! Draws [`roster`](podlab_app::screen::class::roster) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
-use podlab_app::action::{Action, ClassCommand};
 use podlab_app::class::ClassLink;
 use podlab_app::class::situation::Situation;
 use podlab_app::class::teacher::Teacher;
 use podlab_app::locale::minutes_and_seconds;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::Screen;
+use podlab_app::screen::class::answers::answers;
+use podlab_app::screen::class::roster::Roster;
 use podlab_app::symbols::Meaning;
-use podlab_classroom::protocol::SeatId;
 use podlab_engine::SimDuration;
 
-use super::answers::answers;
 use crate::hit::HitAreas;
-use crate::screen::Screen;
-use crate::screen::ui_command::UiCommand;
+use crate::screen::Draw;
 use crate::screen_context::ScreenContext;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
@@ -32,15 +29,68 @@ const CAPTIONS: [&str; 7] = [
     "class-lesson",
 ];
 
-#[derive(Default)]
-pub(crate) struct Roster {
-    /// The cursor stays with a seat while the order changes. Without one it is on top.
-    selected: Option<SeatId>,
-}
+impl Draw for Roster {
+    fn paint(
+        &self,
+        context: &ScreenContext<'_>,
+        area: Rect,
+        buffer: &mut Buffer,
+        hits: &mut HitAreas,
+    ) {
+        let teacher = context.class.and_then(ClassLink::teacher);
+        let Some(teacher) = teacher.filter(|teacher| teacher.shows_list()) else {
+            let style = context.style(Meaning::Muted);
+            return text::put_at(buffer, area, (2, 1), &waiting_text(context), style);
+        };
 
-impl Roster {
-    fn cursor(&self, ranking: &[Situation<'_>]) -> usize {
-        ranking.iter().position(|it| Some(it.id) == self.selected).unwrap_or(0)
+        let client = &teacher.client;
+        let ranking = Situation::of_all(teacher);
+        let lesson = client
+            .lessons
+            .get(client.class.lesson)
+            .map_or("", |lesson| context.read(&lesson.spec().title));
+        let caption = format!("{} {}: {lesson}", self.title(context), client.class.code);
+        let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
+
+        let values = [
+            ("seats", ranking.len().into()),
+            ("finished", client.seats.values().filter(|seat| seat.is_finished).count().into()),
+            ("median", minutes_and_seconds(SimDuration::from_secs(client.median_seconds())).into()),
+            ("code", client.class.code.as_str().into()),
+        ];
+        let summary = context
+            .locale
+            .with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
+        text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
+        let inside = draw_answers(context, inside, buffer);
+
+        let cursor = Roster::cursor(self, &ranking);
+        let notes = ranking.get(cursor).map_or_else(Vec::new, |it| notes(context, it, inside));
+        let height = inside.height.saturating_sub(3 + notes.len() as u16);
+        let table = Rect { height, ..inside.inner(Margin::new(0, 1)) };
+        let height = usize::from(table.height.saturating_sub(1));
+        let first = scroll::first(cursor, ranking.len(), height);
+        let rows: Vec<_> = ranking
+            .iter()
+            .skip(first)
+            .take(height)
+            .map(|seat| cells(context, teacher, seat))
+            .collect();
+
+        let mut captions = CAPTIONS.map(|id| context.text(id));
+        captions[0].insert_str(0, "  ");
+        let selected = cursor.checked_sub(first);
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 };
+        grid.paint(context.theme, (table, first), buffer, hits);
+        scroll::bar(buffer, table, context.theme, first, ranking.len() + 1);
+        let Some(seat) = ranking.get(cursor) else { return };
+        let reason = seat.reason(context.locale).map(|it| (it.replace('`', ""), Meaning::Busy));
+        let command = Some(seat.command()).filter(|it| !it.is_empty());
+        let lines = reason.into_iter().chain(command.map(|it| (format!("$ {it}"), Meaning::Text)));
+        let lines = lines.chain(notes.into_iter().map(|row| (row, Meaning::Muted)));
+        for (row, (line, meaning)) in (table.height + 1..).zip(lines) {
+            text::put_at(buffer, inside, (2, row), &line, context.style(meaning));
+        }
     }
 }
 
@@ -108,115 +158,5 @@ fn waiting_text(context: &ScreenContext<'_>) -> String {
         }
         (None, Some(percent)) => format!("{percent} %"),
         (None, None) => context.text("class-connecting"),
-    }
-}
-
-impl Screen for Roster {
-    fn name(&self) -> ScreenName {
-        ScreenName::Roster
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        podlab_app::class::programme::title(
-            context.class.and_then(|it| it.course()),
-            context.locale,
-        )
-    }
-
-    fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        if context.class.is_some_and(|link| link.is_for_hidden_list(action)) {
-            return vec![UiCommand::Handled];
-        }
-
-        let Some(teacher) = context.class.and_then(ClassLink::teacher) else { return Vec::new() };
-        let ranking = Situation::of_all(teacher);
-        let cursor = Roster::cursor(self, &ranking);
-
-        if let Some(moved) =
-            scroll::moved(cursor, action, ranking.len(), usize::from(context.body.height) / 2)
-        {
-            // On the top row the cursor follows no seat, so it shows who needs help most.
-            self.selected = ranking.get(moved).filter(|_| moved > 0).map(|it| it.id);
-            return vec![UiCommand::Handled];
-        }
-
-        match (action, ranking.get(cursor)) {
-            (Action::Enter, Some(seat)) => vec![UiCommand::Class(ClassCommand::Watch(seat.id))],
-            (Action::Mark, Some(seat)) => vec![UiCommand::Class(ClassCommand::Mark(seat.id))],
-            (Action::Back, _) => {
-                let unmarked =
-                    teacher.marked.iter().map(|seat| UiCommand::Class(ClassCommand::Mark(*seat)));
-                // Also gives up on a seat that is slow to open.
-                unmarked.chain([UiCommand::Leave]).collect()
-            }
-            (Action::Class(command), _) => vec![UiCommand::Class(command.clone())],
-            _ => Vec::new(),
-        }
-    }
-
-    fn paint(
-        &self,
-        context: &ScreenContext<'_>,
-        area: Rect,
-        buffer: &mut Buffer,
-        hits: &mut HitAreas,
-    ) {
-        let teacher = context.class.and_then(ClassLink::teacher);
-        let Some(teacher) = teacher.filter(|teacher| teacher.shows_list()) else {
-            let style = context.style(Meaning::Muted);
-            return text::put_at(buffer, area, (2, 1), &waiting_text(context), style);
-        };
-
-        let client = &teacher.client;
-        let ranking = Situation::of_all(teacher);
-        let lesson = client
-            .lessons
-            .get(client.class.lesson)
-            .map_or("", |lesson| context.read(&lesson.spec().title));
-        let caption = format!("{} {}: {lesson}", self.title(context), client.class.code);
-        let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
-
-        let values = [
-            ("seats", ranking.len().into()),
-            ("finished", client.seats.values().filter(|seat| seat.is_finished).count().into()),
-            ("median", minutes_and_seconds(SimDuration::from_secs(client.median_seconds())).into()),
-            ("code", client.class.code.as_str().into()),
-        ];
-        let summary = context
-            .locale
-            .with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
-        text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
-        let inside = draw_answers(context, inside, buffer);
-
-        let cursor = Roster::cursor(self, &ranking);
-        let notes = ranking.get(cursor).map_or_else(Vec::new, |it| notes(context, it, inside));
-        let height = inside.height.saturating_sub(3 + notes.len() as u16);
-        let table = Rect { height, ..inside.inner(Margin::new(0, 1)) };
-        let height = usize::from(table.height.saturating_sub(1));
-        let first = scroll::first(cursor, ranking.len(), height);
-        let rows: Vec<_> = ranking
-            .iter()
-            .skip(first)
-            .take(height)
-            .map(|seat| cells(context, teacher, seat))
-            .collect();
-
-        let mut captions = CAPTIONS.map(|id| context.text(id));
-        // The names are indented by their marks.
-        captions[0].insert_str(0, "  ");
-        let selected = cursor.checked_sub(first);
-        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 };
-        grid.paint(context.theme, (table, first), buffer, hits);
-        scroll::bar(buffer, table, context.theme, first, ranking.len() + 1);
-
-        // Below the table: what holds the selected seat up, its last command, and the step's notes.
-        let Some(seat) = ranking.get(cursor) else { return };
-        let reason = seat.reason(context.locale).map(|it| (it.replace('`', ""), Meaning::Busy));
-        let command = Some(seat.command()).filter(|it| !it.is_empty());
-        let lines = reason.into_iter().chain(command.map(|it| (format!("$ {it}"), Meaning::Text)));
-        let lines = lines.chain(notes.into_iter().map(|row| (row, Meaning::Muted)));
-        for (row, (line, meaning)) in (table.height + 1..).zip(lines) {
-            text::put_at(buffer, inside, (2, row), &line, context.style(meaning));
-        }
     }
 }

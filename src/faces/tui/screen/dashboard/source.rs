@@ -1,25 +1,19 @@
-//! The Source tab: the file of a scenario, with its current entry marked.
-
-use std::cell::Cell;
+//! Draws [`source`](podlab_app::screen::dashboard::source) in a terminal.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
 use podlab_app::dashboard::narration::Source;
 use podlab_app::dashboard::scene::Scene;
-use podlab_app::lab::state::LabCommand;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen::dashboard::source::{SourceScreen, Window};
 use podlab_app::symbols::Meaning;
-use podlab_app::tab::Tab;
 use podlab_app::text::width;
 
-use super::rule;
 use crate::hit::HitAreas;
 use crate::matrix::palette::Tint;
-use crate::screen::Screen;
-use crate::screen::ui_command::UiCommand;
+use crate::screen::Draw;
 use crate::screen_context::ScreenContext;
+use crate::widget::rule::rule;
 use crate::widget::{scroll, text};
 
 /// The pointer, the line number and a gap.
@@ -27,64 +21,7 @@ const GUTTER_COLUMNS: usize = 7;
 /// So many rows above the current entry stay in sight.
 const CONTEXT_ROWS: usize = 3;
 
-#[derive(Default)]
-pub(crate) struct SourceScreen {
-    /// `None` while it follows the current entry.
-    top: Option<usize>,
-    /// As it was last painted.
-    window: Cell<Window>,
-}
-
-#[derive(Clone, Copy, Default)]
-struct Window {
-    top: usize,
-    count: usize,
-    height: usize,
-}
-
-/// A line of the file, or the continuation of one that is too long.
-struct Row {
-    line: usize,
-    is_first: bool,
-    text: String,
-}
-
-fn rows(source: &Source, columns: usize) -> Vec<Row> {
-    let mut rows = Vec::new();
-    for (line, text) in source.lines.iter().enumerate() {
-        let indent = &text[..text.len() - text.trim_start().len()];
-        let parts = match width(text) <= columns {
-            true => vec![text.clone()],
-            false => text::hanging(indent, text.trim_start(), columns),
-        };
-        let row = |(place, text)| Row { line, is_first: place == 0, text };
-        rows.extend(parts.into_iter().enumerate().map(row));
-    }
-    rows
-}
-
-impl Screen for SourceScreen {
-    fn name(&self) -> ScreenName {
-        ScreenName::Source
-    }
-
-    fn title(&self, context: &ScreenContext<'_>) -> String {
-        context.text(Tab::Source.caption())
-    }
-
-    fn update(&mut self, action: &Action, _: &ScreenContext<'_>) -> Vec<UiCommand> {
-        if *action == Action::Enter {
-            return vec![UiCommand::Lab(LabCommand::Edit)];
-        }
-        let window = self.window.get();
-        let Some(top) = scroll::scrolled(window.top, action, window.count, window.height) else {
-            return Vec::new();
-        };
-        self.top = Some(top);
-        self.window.set(Window { top, ..window });
-        vec![UiCommand::Handled]
-    }
-
+impl Draw for SourceScreen {
     fn paint(
         &self,
         context: &ScreenContext<'_>,
@@ -121,4 +58,25 @@ impl Screen for SourceScreen {
         }
         scroll::bar(buffer, list, context.theme, top, rows.len());
     }
+}
+
+/// A line of the file, or the continuation of one that is too long.
+struct Row {
+    line: usize,
+    is_first: bool,
+    text: String,
+}
+
+fn rows(source: &Source, columns: usize) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for (line, text) in source.lines.iter().enumerate() {
+        let indent = &text[..text.len() - text.trim_start().len()];
+        let parts = match width(text) <= columns {
+            true => vec![text.clone()],
+            false => text::hanging(indent, text.trim_start(), columns),
+        };
+        let row = |(place, text)| Row { line, is_first: place == 0, text };
+        rows.extend(parts.into_iter().enumerate().map(row));
+    }
+    rows
 }

@@ -6,10 +6,10 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::screen::hall::layer::{Layer, Readings};
 use podlab_app::symbols::Meaning;
 use podlab_session::hall::{Hall, Rack, Unit};
 
-use super::layer::{Layer, Readings};
 use crate::screen_context::ScreenContext;
 use crate::widget::{scroll, text};
 

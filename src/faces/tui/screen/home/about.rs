@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Modifier;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::pane::home::about::About;
 use podlab_app::pane::home::contents::Listing;
 use podlab_app::pane::home::rows::{self, Row, row_title};
@@ -45,13 +45,13 @@ pub(super) fn paint(
     text::put_at(buffer, area, (0, 1 + gap), &title, theme.strong());
 
     let skip =
-        rows::skip_name(context.lesson_list, row).map(|_| ('t', "home-skip", Action::SkipToTask));
+        rows::skip_name(context.lesson_list, row).map(|_| ('t', "home-skip", Command::SkipToTask));
     // A single list has no cards that lead to the lab and the experiments.
     let has_links = about.is_next && listing == Listing::Everything;
-    let lab = has_links.then_some(('x', "lab-home", Action::OpenLab));
+    let lab = has_links.then_some(('x', "lab-home", Command::OpenLab));
     let has_experiments = has_links && !context.course().is_own();
     let experiments =
-        has_experiments.then_some(('e', "home-run-experiment", Action::ListExperiments));
+        has_experiments.then_some(('e', "home-run-experiment", Command::ListExperiments));
     let others = Vec::from_iter(
         lab.into_iter().chain(experiments).chain(skip).filter(|_| area.height >= SKIP_ROWS_MIN),
     );
@@ -70,7 +70,7 @@ pub(super) fn paint(
     let width = text::width(&button);
     let style = theme.style(Meaning::Key).add_modifier(Modifier::REVERSED);
     text::put_at(buffer, area, (0, button_row), &button, style);
-    hits.add_text(area, Position::new(0, button_row), width, Target::Button(Action::Enter));
+    hits.add_text(area, Position::new(0, button_row), width, Target::Button(Command::Enter));
     if width + 2 + text::width(&about.remark) <= columns {
         text::put_at(
             buffer,

@@ -5,7 +5,8 @@ use ratatui::layout::{Margin, Rect};
 use ratatui::style::Modifier;
 use ratatui::text::Line;
 
-use podlab_app::pane::home::choices::{Card, Choice};
+use podlab_app::command::choice::HomeChoice;
+use podlab_app::pane::home::choices::Card;
 use podlab_app::state::scenario_folder::FolderListing;
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
@@ -59,7 +60,7 @@ impl Areas {
             side_by_side(take_rows(&mut rest, rows), gap)
         } else {
             let rows = (rest.height.saturating_sub(1) / 3).clamp(1, CARD_ROWS);
-            Choice::ALL.map(|_| take_rows(&mut rest, rows))
+            HomeChoice::ALL.map(|_| take_rows(&mut rest, rows))
         };
         let review = take_rows(&mut rest, 1);
 
@@ -87,7 +88,7 @@ pub(super) fn tour_area(area: Rect) -> Option<Rect> {
 
 pub(super) fn paint(
     context: &ScreenContext<'_>,
-    selected: Choice,
+    selected: HomeChoice,
     files: &FolderListing,
     area: Rect,
     buffer: &mut Buffer,
@@ -96,7 +97,7 @@ pub(super) fn paint(
     let areas = Areas::new(area);
     header::paint(context, None, areas.header, buffer, hits);
 
-    for (index, (choice, place)) in Choice::ALL.into_iter().zip(areas.cards).enumerate() {
+    for (index, (choice, place)) in HomeChoice::ALL.into_iter().zip(areas.cards).enumerate() {
         let view = CardView {
             card: choice.card(context, files),
             number: index + 1,

@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::style::Style;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::pane::home::contents::Listing;
 use podlab_app::pane::home::cover::Cover;
 use podlab_app::pane::home::paths::{is_shown, paths};
@@ -20,7 +20,7 @@ const NAME: &str = " podlab ";
 struct Tab {
     caption: String,
     style: Style,
-    action: Action,
+    action: Command,
 }
 
 /// `listing` is `None` at the three choices.
@@ -40,7 +40,7 @@ pub(super) fn paint(
     buffer.set_style(area, theme.style(Meaning::Bar));
     text::put_at(buffer, area, (0, 0), &name, theme.strong());
     if leads_back {
-        hits.add_text(area, Position::ORIGIN, name_width, Target::Button(Action::Back));
+        hits.add_text(area, Position::ORIGIN, name_width, Target::Button(Command::Back));
     }
 
     let tabs = tabs(context, listing);
@@ -89,12 +89,12 @@ fn tabs(context: &ScreenContext<'_>, listing: Option<Listing>) -> Vec<Tab> {
     match listing {
         Some(Listing::Everything) => {
             tabs.extend(path_tabs(context, "home-course"));
-            tabs.push(link("track-sandbox", Action::Sandbox));
+            tabs.push(link("track-sandbox", Command::Sandbox));
         }
         Some(Listing::Course) => tabs.extend(path_tabs(context, "home-chapters")),
         _ => {}
     }
-    tabs.push(link("home-language", Action::Language));
+    tabs.push(link("home-language", Command::Language));
     tabs
 }
 
@@ -112,7 +112,7 @@ fn path_tabs(context: &ScreenContext<'_>, first: &str) -> Vec<Tab> {
             true if theme.has_tints() => (format!(" {title} "), theme.style(Meaning::Selected)),
             true => (format!("[{title}]"), theme.strong()),
         };
-        tabs.push(Tab { caption, style, action: Action::SelectPath(index) });
+        tabs.push(Tab { caption, style, action: Command::SelectPath(index) });
     }
     tabs
 }

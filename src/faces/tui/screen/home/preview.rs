@@ -1,32 +1,25 @@
 //! The running cluster of home.
 
-use std::sync::Arc;
-
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::picture::look::Look;
 use podlab_app::picture::scene;
 use podlab_app::state::preferences::Motion;
 use podlab_app::state::preview::{Preview, Shown, Subject};
 use podlab_app::state::tour;
 use podlab_app::symbols::Meaning;
 use podlab_picture::Picture;
-use podlab_picture::options::Options;
+use podlab_picture::options::{Options, Show};
 use podlab_scenario::Scenario;
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::staging::{ObjectName, Staging};
 
-use crate::matrix::{Density, Drawing};
+use crate::matrix::Drawing;
+use crate::memory::Density;
 use crate::screen_context::ScreenContext;
 use crate::theme::Surface;
 use crate::widget::text;
-
-/// Where a screen has room for the running cluster, and which one it wants there.
-pub struct PreviewPlace {
-    pub(crate) area: Rect,
-    /// `None` for the tour.
-    pub(crate) lesson: Option<Arc<Scenario>>,
-}
 
 pub(crate) fn draw(
     context: &ScreenContext<'_>,
@@ -40,20 +33,23 @@ pub(crate) fn draw(
     let context = &context.with_session(&shown.active);
     let session = &shown.active.session;
 
-    // The caption takes the place of the picture's own sentence, which is its last row.
+    // The caption takes the place of the picture's own sentence.
     let caption = caption(context, preview, shown);
     let lines = text::paragraph(&caption, area.width.into(), context.style(Meaning::Muted));
     let above = Rect { height: area.height.saturating_sub(lines.len() as u16), ..area };
-    let mut size = above.as_size();
-    size.height += 1;
 
-    let picture =
-        Picture::of(session.cluster(), &shown.lesson().map(|it| options(it)).unwrap_or_default());
-    let drawing = Drawing::fit(&picture, &scene::look(context, session), size, Density::Airy);
+    let options = shown.lesson().map_or_else(options_of_lab, |scenario| options(scenario));
+    let picture = Picture::of(session.cluster(), &options);
+    let look = Look { has_headline: false, ..scene::look(context, session) };
+    let drawing = Drawing::fit(&picture, &look, above.as_size(), Density::Airy);
     drawing.paint(context.theme, None, 0, above, buffer);
 
     let below = Rect { y: above.bottom(), height: area.height - above.height, ..area };
     text::put_lines(buffer, below, &lines);
+}
+
+fn options_of_lab() -> Options {
+    Options { show: Show { overview: true, ..Show::default() }, ..Options::default() }
 }
 
 /// It shows no more than the lesson's first step does, and no cause of a fault.
@@ -61,6 +57,7 @@ fn options(lesson: &Scenario) -> Options {
     let keys =
         |names: &Option<Vec<ObjectName>>| names.iter().flatten().map(|it| it.0.clone()).collect();
     let mut options = Options { symptoms_only: true, ..Options::default() };
+    options.show.overview = !is_lesson(lesson);
     if let Some(staging) = Staging::of(lesson, 0) {
         (options.subject, options.veil) = (keys(&staging.subject), keys(&staging.veil));
     }

@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::pane::home::review::{offer, reason, summary};
 use podlab_app::state::course::Mark;
 use podlab_app::symbols::Meaning;
@@ -56,7 +56,7 @@ pub(super) fn paint(
             (context.text("home-review-start"), Meaning::Text),
         ]));
         let height = above.height.min(lines.len() as u16 + 1);
-        hits.add(Rect { height, ..above }, Target::Button(Action::Review));
+        hits.add(Rect { height, ..above }, Target::Button(Command::Review));
     }
 
     lines.insert(0, heading);
@@ -73,7 +73,7 @@ pub(super) fn paint_offer(
     if let Some(offer) = offer(context) {
         let line = context.spans(vec![(" r  ".to_owned(), Meaning::Key), (offer, Meaning::Busy)]);
         text::put(buffer, row, 0, &line);
-        hits.add_text(row, Position::ORIGIN, line.width(), Target::Button(Action::Review));
+        hits.add_text(row, Position::ORIGIN, line.width(), Target::Button(Command::Review));
     }
 }
 

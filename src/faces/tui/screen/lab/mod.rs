@@ -1,9 +1,7 @@
-//! The two panes of [the lab](podlab_app::lab), in the place of the story.
+//! The panes of [the lab](podlab_app::lab).
 
-mod history;
-mod list;
+mod challenge;
+mod failures;
 pub(super) mod paint;
 
-pub(crate) use history::HistoryScreen;
-pub(crate) use list::FailureList;
 pub(crate) use paint::pieces;

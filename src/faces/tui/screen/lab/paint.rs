@@ -1,15 +1,14 @@
 //! Draws a pane of the lab in cells.
 
-use std::cell::Cell;
-
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use podlab_app::action::Action;
-use podlab_app::lab::chart::Bar;
-use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
-use podlab_app::lab::report::Sentence;
+use podlab_app::command::Command;
+use podlab_app::markup::lab_pane::{LabBlock, Pane, RowLook};
+use podlab_app::outcome::chart::Bar;
+use podlab_app::outcome::report::Sentence;
+use podlab_app::screen::scroll::{Scroll, Window};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
 
@@ -23,56 +22,6 @@ use crate::widget::{scroll, text};
 const CLOCK_COLUMNS: usize = 5;
 /// Sets the account of an experiment's entry off from the rows around it.
 const ENTRY_INDENT: &str = "   ";
-
-/// The pane follows its chosen row, or else its end, whenever one of them moves. In between, the
-/// learner can scroll.
-#[derive(Default)]
-pub(in crate::screen) struct Scroll(Cell<Window>);
-
-#[derive(Clone, Copy, Default)]
-struct Window {
-    top: usize,
-    height: usize,
-    count: usize,
-    chosen: Option<usize>,
-}
-
-impl Scroll {
-    /// Returns whether the action has scrolled.
-    pub(in crate::screen) fn handle(&mut self, action: &Action) -> bool {
-        let window = self.0.get_mut();
-        scroll::scrolled(window.top, action, window.count, window.height)
-            .map(|top| window.top = top)
-            .is_some()
-    }
-
-    fn top(&self, rows: &[Row], height: usize) -> usize {
-        let old = self.0.get();
-        let (count, chosen) = (rows.len(), rows.iter().position(|row| row.is_chosen));
-        let last = rows.iter().rposition(|row| row.is_chosen);
-
-        let top = match chosen.zip(last) {
-            _ if (count, chosen, height) == (old.count, old.chosen, old.height) => old.top,
-            // An account that grows below its row is read at its end.
-            Some((_, last))
-                if chosen == old.chosen
-                    && count > old.count
-                    && old.height > 0
-                    && rows[last].is_in_entry =>
-            {
-                old.top.max((last + 2).saturating_sub(height))
-            }
-            // The row above it is often its heading.
-            Some((first, last)) => {
-                old.top.max((last + 2).saturating_sub(height)).min(first.saturating_sub(1))
-            }
-            None => rows.iter().position(|row| row.is_result).unwrap_or(count),
-        };
-        let top = top.min(count.saturating_sub(height));
-        self.0.set(Window { top, height, count, chosen });
-        top
-    }
-}
 
 #[derive(Default)]
 struct Row {
@@ -138,7 +87,7 @@ pub(in crate::screen) fn pane(
     }
 
     // Without a sign of the gap, the cause would run on into the middle of a later sentence.
-    let top = scroll.top(&rows, usize::from(body.height) - usize::from(pins_cause));
+    let top = first_row(scroll, &rows, usize::from(body.height) - usize::from(pins_cause));
     if pins_cause && top > 0 {
         let gap = format!("{:CLOCK_COLUMNS$}{}", "", context.theme.ellipsis());
         text::put(buffer, body, 0, &context.line(gap, Meaning::Muted));
@@ -238,7 +187,7 @@ impl Setter<'_> {
                 is_apart && !matches!(blocks[..place].last(), Some(LabBlock::Remark { .. }));
             // The explanation of a protection belongs to its bar.
             let is_explanation = rows.last().is_some_and(|above| {
-                above.is_chosen && matches!(above.target, Some(Target::Button(Action::Answer(_))))
+                above.is_chosen && matches!(above.target, Some(Target::Button(Command::Answer(_))))
             });
             if is_apart && !is_explanation && !rows.is_empty() {
                 rows.push(Row::default());
@@ -255,17 +204,17 @@ impl Setter<'_> {
                     look: RowLook::Begun | RowLook::Ended | RowLook::Survived | RowLook::Coming,
                     is_chosen,
                     ..
-                } => (Some(Target::Button(Action::Select(index))), is_chosen),
+                } => (Some(Target::Button(Command::Select(index))), is_chosen),
                 // The first click shows what a failure would hit, and only the second causes it.
                 LabBlock::Row { index, look, is_chosen, .. } => {
                     let opens = is_chosen || !matches!(look, RowLook::Failure | RowLook::Repair);
                     (Some(Target::Row { index, opens }), is_chosen)
                 }
                 LabBlock::Moment { index, is_chosen, .. } => {
-                    (Some(Target::Button(index.map_or(Action::Enter, Action::Select))), is_chosen)
+                    (Some(Target::Button(index.map_or(Command::Enter, Command::Select))), is_chosen)
                 }
                 LabBlock::Bar { index, is_chosen, .. } => {
-                    (index.map(|it| Target::Button(Action::Answer(it))), is_chosen)
+                    (index.map(|it| Target::Button(Command::Answer(it))), is_chosen)
                 }
                 // The change of a protection comes into view with it.
                 _ => (None, rows.last().is_some_and(|above| above.is_chosen)),
@@ -405,7 +354,7 @@ impl Setter<'_> {
             RowLook::Coming => (pointer.to_owned(), Meaning::Muted),
             RowLook::Folded
             | RowLook::Unfolded
-            | RowLook::Account
+            | RowLook::Elsewhere
             | RowLook::Begun
             | RowLook::Ended => (pointer.to_owned(), Meaning::Accent),
             RowLook::Survived => (pointer.to_owned(), Meaning::Good),
@@ -460,4 +409,31 @@ pub(crate) fn pieces(context: &ScreenContext<'_>, sentences: &[Sentence]) -> Vec
     }
     pieces.pop();
     pieces
+}
+
+fn first_row(scroll: &Scroll, rows: &[Row], height: usize) -> usize {
+    let old = scroll.0.get();
+    let (count, chosen) = (rows.len(), rows.iter().position(|row| row.is_chosen));
+    let last = rows.iter().rposition(|row| row.is_chosen);
+
+    let top = match chosen.zip(last) {
+        _ if (count, chosen, height) == (old.count, old.chosen, old.height) => old.top,
+        // An account that grows below its row is read at its end.
+        Some((_, last))
+            if chosen == old.chosen
+                && count > old.count
+                && old.height > 0
+                && rows[last].is_in_entry =>
+        {
+            old.top.max((last + 2).saturating_sub(height))
+        }
+        // The row above it is often its heading.
+        Some((first, last)) => {
+            old.top.max((last + 2).saturating_sub(height)).min(first.saturating_sub(1))
+        }
+        None => rows.iter().position(|row| row.is_result).unwrap_or(count),
+    };
+    let top = top.min(count.saturating_sub(height));
+    scroll.0.set(Window { top, height, count, chosen });
+    top
 }

@@ -6,16 +6,17 @@
 mod paint;
 mod sheet;
 
-use podlab_app::action::Action;
+use ratatui::layout::Rect;
+
+use podlab_app::command::Command;
 use podlab_app::guidance::ending::{self, NextLesson};
+use podlab_app::menus;
 use podlab_app::screen_name::ScreenName;
 use podlab_app::state::reading::{Item, Look, PageCommand, Place, Reading};
 use podlab_scenario::pages::Pages;
 use podlab_scenario::{Lesson, LessonAction};
-use ratatui::layout::Rect;
 
 use super::story_pane::text_area;
-use super::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::widget::scroll;
 use sheet::{Placed, Role, Sheet};
@@ -126,12 +127,12 @@ impl<'v> PageView<'v> {
     }
 
     /// Returns `None` for actions that do not concern the page.
-    pub(super) fn handle(&self, action: &Action) -> Option<UiCommand> {
+    pub(super) fn handle(&self, action: &Command) -> Option<Command> {
         let page = self.reading.page;
         let place = |top, selected| PageCommand::Move(Place { look: Look::Row(top), selected });
 
         let command = match action {
-            Action::Enter => match self.next() {
+            Command::Enter | Command::Continue => match self.next() {
                 Next::Choose(placed @ Placed { item: Item::Part(part), .. })
                     if self.only_offers(placed) =>
                 {
@@ -141,30 +142,29 @@ impl<'v> PageView<'v> {
                 Next::ReadOn(top) => place(top, None),
                 Next::TurnForward => PageCommand::Turn(page + 1),
                 Next::Check | Next::WaitForCheck => PageCommand::Choose(Item::Check),
-                Next::Step(action) => return Some(UiCommand::Lesson(action)),
-                Next::Lesson(next) => return Some(UiCommand::open_next(next, self.context.locale)),
-                Next::Leave => return Some(UiCommand::Leave),
+                Next::Step(action) => return Some(Command::LeaveStep(action)),
+                Next::Lesson(next) => return Some(menus::open_next(next, self.context.locale)),
+                Next::Leave => return Some(Command::GoHome),
             },
-            Action::UndoMove => PageCommand::UndoMove,
-            Action::Left if page > 0 => PageCommand::Turn(page - 1),
-            Action::Right if self.reading.is_looking_back() => PageCommand::Turn(page + 1),
-            Action::Hint => match self.next_closed_fold() {
+            Command::Left if page > 0 => PageCommand::Turn(page - 1),
+            Command::Right if self.reading.is_looking_back() => PageCommand::Turn(page + 1),
+            Command::Hint => match self.next_closed_fold() {
                 Some(item) => {
                     PageCommand::Move(Place { look: Look::At(item), selected: Some(item) })
                 }
-                None => return Some(UiCommand::ShowMessage(self.context.text("lesson-no-hints"))),
+                None => return Some(Command::ShowMessage(self.context.text("lesson-no-hints"))),
             },
-            Action::Up | Action::Down if let Some(item) = self.neighbour(action) => {
+            Command::Up | Command::Down if let Some(item) = self.neighbour(action) => {
                 place(self.top, Some(item))
             }
             _ => {
                 let top =
                     scroll::scrolled(self.top, action, self.sheet.text.lines.len(), self.height)?;
-                let is_by_row = matches!(action, Action::Up | Action::Down);
+                let is_by_row = matches!(action, Command::Up | Command::Down);
                 place(top, self.selected().filter(|_| is_by_row).map(|placed| placed.item))
             }
         };
-        Some(UiCommand::Page(command))
+        Some(Command::Page(command))
     }
 
     /// At the prompt, enter only types a command. One enter too many must not run it.
@@ -172,7 +172,6 @@ impl<'v> PageView<'v> {
         placed.role == Role::Run && self.context.front == ScreenName::Prompt
     }
 
-    /// It is only selected, since `h` may turn out to be the first letter of `helm`.
     fn next_closed_fold(&self) -> Option<Item> {
         let closed = self.sheet.items.iter().filter(|placed| placed.role == Role::ClosedFold);
         let closed: Vec<Item> = closed.map(|it| it.item).filter(|it| *it != Item::Links).collect();
@@ -181,14 +180,14 @@ impl<'v> PageView<'v> {
     }
 
     /// The item in sight above or below the one that enter would choose.
-    fn neighbour(&self, action: &Action) -> Option<Item> {
+    fn neighbour(&self, command: &Command) -> Option<Item> {
         let items = self.sheet.items.iter().filter(|placed| self.is_in_sight(placed));
         let items: Vec<Item> = items.map(|placed| placed.item).collect();
         let chosen = self.chosen().and_then(|chosen| items.iter().position(|item| *item == chosen));
 
-        let place = match (action, chosen) {
-            (Action::Down, None) => 0,
-            (Action::Down, Some(chosen)) => chosen + 1,
+        let place = match (command, chosen) {
+            (Command::Down, None) => 0,
+            (Command::Down, Some(chosen)) => chosen + 1,
             (_, None) => items.len().checked_sub(1)?,
             (_, Some(chosen)) => chosen.checked_sub(1)?,
         };

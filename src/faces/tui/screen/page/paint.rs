@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::guidance::instruction::is_at_own_pace;
 use podlab_app::guidance::story_code::is_inline_command;
 use podlab_app::guidance::{pages, suggestion};
@@ -100,7 +100,7 @@ impl PageView<'_> {
         for row in self.sheet.next_lesson.clone().into_iter().flatten() {
             let place = Place { line: 0, row, columns: 0..rows.width.into() };
             if let Some(area) = self.cells(&place, rows) {
-                hits.add(area, Target::Button(Action::NextLesson));
+                hits.add(area, Target::Button(Command::NextLesson));
             }
         }
     }

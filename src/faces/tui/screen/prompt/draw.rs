@@ -6,7 +6,8 @@ use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
+use podlab_app::dashboard::echo::Echo;
 use podlab_app::guidance::{suggestion, waits};
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
 use podlab_app::state::active_session::ActiveSession;
@@ -60,7 +61,7 @@ pub(super) fn pane(
 }
 
 /// Tells of a search, or that the output goes on out of sight: in which row, in what words, and what shows more.
-fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Action)> {
+fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Command)> {
     let say = |arrow, id, count: usize| {
         format!("{arrow} {}", context.locale.with(id, &[("count", count.into())]))
     };
@@ -70,17 +71,17 @@ fn more(context: &ScreenContext<'_>, page: &Page) -> Option<(usize, String, Acti
         let values = [("place", (place + 1).into()), ("count", page.matches.len().into())];
         // The arrows are the search line's until enter closes it.
         let id = if context.is_front { "prompt-matches" } else { "prompt-matches-so-far" };
-        return Some((0, context.locale.with(id, &values), Action::Down));
+        return Some((0, context.locale.with(id, &values), Command::Down));
     }
 
     // The note hides one more row.
     match page.hidden() {
         Hidden::Above(rows) => {
-            Some((0, say(theme.pick("↑", "^"), "prompt-more-above", rows + 1), Action::PageUp))
+            Some((0, say(theme.pick("↑", "^"), "prompt-more-above", rows + 1), Command::PageUp))
         }
         Hidden::Below { rows, last_shown } => {
             let note = say(theme.pick("↓", "v"), "prompt-more-below", rows + 1);
-            Some((last_shown, note, Action::PageDown))
+            Some((last_shown, note, Command::PageDown))
         }
         Hidden::Nothing => None,
     }
@@ -96,7 +97,12 @@ fn tabs(
     let mut line = Line::default();
     for (number, label) in labels(context, active, row.width) {
         let at = Position::new(line.width() as u16, 0);
-        hits.add_text(row, at, text::width(&label), Target::Button(Action::Select(number.into())));
+        hits.add_text(
+            row,
+            at,
+            text::width(&label),
+            Target::Button(Command::SelectTerminal(number)),
+        );
 
         let meaning = if number == active.tab() { Meaning::Accent } else { Meaning::Muted };
         line.push_span(Span::styled(label, context.style(meaning)));
@@ -118,13 +124,13 @@ fn labels(context: &ScreenContext<'_>, active: &ActiveSession, width: u16) -> Ve
 }
 
 /// What runs in a terminal.
-pub(crate) fn tab_title(terminal: &Terminal) -> &str {
+pub fn tab_title(terminal: &Terminal) -> &str {
     let line = terminal.running().and_then(|command| command.line.lines().next());
     command_line::without_kubectl(line.unwrap_or("bash"))
 }
 
 /// What is said until the first command. Whoever has logged in to the host of a task knows the shell.
-pub(crate) fn welcome(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
+pub fn welcome(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
     let is_new = active.commands().next().is_none()
         && active.stored_commands.started(&active.session).next().is_none();
     let id = if active.session.lesson().is_at_base() { "exam-at-base" } else { "prompt-empty" };
@@ -173,7 +179,15 @@ fn transcript(
 
     if let Some(welcome) = welcome(context, active) {
         let columns = usize::from(area.width).saturating_sub(1);
-        let hint = text::paragraph(&welcome, columns, context.style(Meaning::Gone));
+        // Whoever only watches a scenario still sees the command behind each step.
+        let hint = match Echo::of(active).filter(|_| context.is_sandbox()) {
+            Some(echo) => {
+                let command =
+                    text::cut(&format!("$ {}", echo.command), columns, context.theme.ellipsis());
+                vec![context.line(command, Meaning::Muted)]
+            }
+            None => text::paragraph(&welcome, columns, context.style(Meaning::Gone)),
+        };
         if let Some(free) = page.height.checked_sub(hint.len()).filter(|free| *free > visible.len())
         {
             let below = Rect { y: area.y + free as u16, height: hint.len() as u16, ..area };
@@ -199,7 +213,7 @@ fn add_line(
         hits.add(row, Target::Row { index: active.tab().into(), opens: true });
     }
     if let Some(rest) = suggestion::rest(context) {
-        let accept = Action::Key(KeyEvent::new(KeyCode::Right, KeyModifiers::NONE));
+        let accept = Command::Key(KeyEvent::new(KeyCode::Right, KeyModifiers::NONE));
         let at = Position::new(cursor.x - area.x, 0);
         hits.add_text(row, at, text::width(&rest), Target::Button(accept));
     }
@@ -227,7 +241,7 @@ fn behind_cursor(
 }
 
 /// What a running command is waiting for.
-pub(crate) fn status(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
+pub fn status(context: &ScreenContext<'_>, active: &ActiveSession) -> Option<String> {
     let terminal = active.terminal()?;
     let command = terminal.running()?;
     if terminal.cursor_line() != (String::new(), String::new()) {

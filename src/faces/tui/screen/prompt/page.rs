@@ -15,23 +15,16 @@ use podlab_engine::SimTime;
 use podlab_terminal::{self as emulator, Command, Terminal};
 
 use super::stored_commands;
+use crate::memory::Anchor;
 use crate::screen::why;
 use crate::screen_context::ScreenContext;
 use crate::theme::Theme;
 use crate::widget::output;
 
 /// The first prompt of `assets/workstation/bashrc`. It is shown until a key starts the shell.
-pub(crate) const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
+pub const FIRST_PROMPT: &[u8] = b"\x1b[1m~ $\x1b[0m ";
 
 const MEASURED_LINES_MAX: u64 = 300;
-
-/// A row, in terms that hold while output is added.
-#[derive(Clone, Copy)]
-pub(super) struct Anchor {
-    /// The first line of its section; `None` for what an earlier version of podlab has run.
-    line: Option<u64>,
-    row: usize,
-}
 
 pub(super) enum Row {
     /// These bytes of a line, as a terminal shows them.
@@ -221,7 +214,7 @@ impl Page {
 }
 
 /// The rows that a pane as wide as `area` needs for these lines: a command, and its output.
-pub(crate) fn rows_for(context: &ScreenContext<'_>, area: Rect, lines: Range<u64>) -> u16 {
+pub fn rows_for(context: &ScreenContext<'_>, area: Rect, lines: Range<u64>) -> u16 {
     let terminal = context.active.and_then(|active| active.terminal());
     let Some((terminal, command)) = terminal.and_then(|it| Some((it, it.commands().back()?)))
     else {
@@ -276,7 +269,7 @@ fn exact_rows(lines: &[emulator::Line], columns: usize, meaning: Meaning) -> Vec
 }
 
 /// From the status 128 on, a signal has ended it, and that is mostly the user's ctrl-c.
-pub(crate) fn has_failed(command: &Command) -> bool {
+pub fn has_failed(command: &Command) -> bool {
     let status = command.ending.and_then(|ending| ending.status);
     matches!(status, Some(1..128)) && !command.has_got_keys
 }

@@ -1,30 +1,24 @@
 //! Finds a word in the last output, in upper or lower case.
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 
 use super::page::Page;
+use crate::memory::Search;
 use crate::theme::Theme;
 
 /// The rows above a match: one for the note about the search, and two of what leads up to it.
 const ROWS_ABOVE: usize = 3;
 
-pub(super) struct Search {
-    /// In lower case.
-    wanted: String,
-    /// Which of the matches is shown.
-    place: usize,
-}
-
 impl Search {
-    pub(super) fn of(word: &str) -> Option<Self> {
+    pub(crate) fn of(word: &str) -> Option<Self> {
         (!word.is_empty()).then(|| Self { wanted: word.to_lowercase(), place: 0 })
     }
 
     /// Up and down go round the `count` matches. Returns whether the action was one of them.
-    pub(super) fn step(&mut self, action: &Action, count: usize) -> bool {
-        self.place = match action {
-            Action::Down if count > 0 => (self.place + 1) % count,
-            Action::Up if count > 0 => (self.place + count - 1) % count,
+    pub(super) fn step(&mut self, command: &Command, count: usize) -> bool {
+        self.place = match command {
+            Command::Down if count > 0 => (self.place + 1) % count,
+            Command::Up if count > 0 => (self.place + count - 1) % count,
             _ => return false,
         };
         true

@@ -4,8 +4,8 @@ use ratatui::text::Line;
 
 use podlab_app::state::stored_commands::StoredCommand;
 use podlab_app::symbols::Meaning;
+use podlab_app::terminal_buffer::{self, TerminalBuffer};
 
-use crate::screen::terminal_io;
 use crate::screen_context::ScreenContext;
 use crate::widget::{output, text};
 
@@ -14,7 +14,7 @@ const LINES_MAX: usize = 2_000;
 /// A longer command is shown without its middle, since it is wrapped for every frame.
 const COMMAND_BYTES_MAX: usize = 4_096;
 
-pub(crate) fn lines(context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
+pub fn lines(context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
     let Some(active) = context.active else { return Vec::new() };
 
     let mut newest_first = Vec::new();
@@ -38,8 +38,9 @@ fn command_lines(
     let StoredCommand { line, output: printed, exit_code } = *command;
     let entered = text::hanging("$ ", &text::abridged(line, COMMAND_BYTES_MAX), columns);
 
-    let rows = if terminal_io::uses_terminal_codes(printed) {
-        terminal_io::lines(printed.trim_suffix('\n'), columns)
+    let rows = if terminal_buffer::uses_terminal_codes(printed) {
+        let shown = TerminalBuffer::of(printed.trim_suffix('\n'));
+        shown.lines().flat_map(|line| podlab_app::text::folded(&line, columns)).collect()
     } else {
         output::fitted(printed, columns, context.locale)
     };

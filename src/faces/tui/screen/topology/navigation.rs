@@ -1,62 +1,64 @@
-//! Moves the selection in the picture with the keys.
+//! Moves the selection through the rows of the cluster. Up and down visit every row.
 
-use ratatui::layout::Rect;
-
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::topology_item::TopologyItem;
 
-use crate::matrix::Drawing;
+use crate::matrix::Place;
+use crate::memory::Stop;
 
-/// Each item once, where it is first drawn.
-pub(crate) fn stops(drawing: &Drawing) -> Vec<(TopologyItem, Rect)> {
-    let mut stops: Vec<(TopologyItem, Rect)> = Vec::new();
-    for place in drawing.places() {
-        if let Some(item) = place.item().filter(|item| stops.iter().all(|(it, _)| it != *item)) {
-            stops.push((item.clone(), place.area));
+const PAGE_ROWS: usize = 8;
+
+/// `column` remembers where the selection was, while it passes rows that have only a label.
+pub(super) fn moved(
+    stops: &[Stop],
+    selected: Option<&TopologyItem>,
+    command: &Command,
+    column: &mut Option<u16>,
+) -> Option<TopologyItem> {
+    let Some(here) = stops.iter().find(|stop| Some(&stop.item) == selected) else {
+        return stops.first().map(|stop| stop.item.clone());
+    };
+
+    if matches!(command, Command::Left | Command::Right) {
+        let row = stops.iter().filter(|stop| stop.area.y == here.area.y);
+        let next = match command {
+            Command::Left => {
+                row.filter(|stop| stop.area.x < here.area.x).max_by_key(|stop| stop.area.x)
+            }
+            _ => row.filter(|stop| stop.area.x > here.area.x).min_by_key(|stop| stop.area.x),
+        };
+        *column = None;
+        return next.map(|stop| stop.item.clone());
+    }
+
+    let mut rows =
+        Vec::from_iter(podlab_engine::SortedSet::from_iter(stops.iter().map(|stop| stop.area.y)));
+    let place = rows.iter().position(|row| *row == here.area.y)?;
+    let last = rows.len() - 1;
+    let row = rows.swap_remove(match command {
+        Command::Up => place.checked_sub(1).unwrap_or(last),
+        Command::Down => (place + 1) % rows.len(),
+        Command::WheelUp => place.saturating_sub(1),
+        Command::WheelDown => (place + 1).min(last),
+        Command::PageUp => place.saturating_sub(PAGE_ROWS),
+        Command::PageDown => (place + PAGE_ROWS).min(last),
+        Command::Top => 0,
+        _ => last,
+    });
+
+    let column = *column.get_or_insert(here.area.x);
+    let in_row = stops.iter().filter(|stop| stop.area.y == row);
+    in_row.min_by_key(|stop| stop.area.x.abs_diff(column)).map(|stop| stop.item.clone())
+}
+
+/// Each object once, where it is first drawn.
+pub(super) fn stops(places: &[Place]) -> Vec<Stop> {
+    let mut stops: Vec<Stop> = Vec::new();
+    for place in places {
+        if let Some(item) = place.item().filter(|item| stops.iter().all(|stop| stop.item != **item))
+        {
+            stops.push(Stop { item: item.clone(), area: place.area });
         }
     }
     stops
-}
-
-/// The selection after an action; `None` if the action does not move it.
-pub(crate) fn moved(
-    stops: &[(TopologyItem, Rect)],
-    selected: Option<&TopologyItem>,
-    action: &Action,
-) -> Option<TopologyItem> {
-    let here = stops.iter().find(|(item, _)| Some(item) == selected).or(stops.first())?;
-    let order = |(_, area): &&(TopologyItem, Rect)| (area.y, area.x);
-    let nodes = stops.iter().filter(|(item, _)| matches!(item, TopologyItem::Node(_)));
-
-    let next = match action {
-        Action::Top => stops.iter().min_by_key(order),
-        Action::Bottom => stops.iter().max_by_key(order),
-        // From the last node, the keys go round to the first.
-        Action::PageDown => nodes
-            .clone()
-            .filter(|it| order(it) > order(&here))
-            .min_by_key(order)
-            .or(nodes.min_by_key(order)),
-        Action::PageUp => nodes.filter(|it| order(it) < order(&here)).max_by_key(order),
-        Action::Up | Action::Down | Action::Left | Action::Right => {
-            let costs = stops.iter().filter_map(|it| Some((distance(here.1, it.1, action)?, it)));
-            costs.min_by_key(|(cost, _)| *cost).map(|(_, stop)| stop)
-        }
-        _ => return None,
-    };
-    Some(next.unwrap_or(here).0.clone())
-}
-
-/// How far `to` is for an arrow key; `None` if it lies in another direction. A sideways offset
-/// counts more than the distance ahead.
-fn distance(from: Rect, to: Rect, arrow: &Action) -> Option<u32> {
-    let rows = u32::from(to.y.abs_diff(from.y));
-    let gap = u32::from(to.x.saturating_sub(from.right()).max(from.x.saturating_sub(to.right())));
-    match arrow {
-        Action::Up if to.y < from.y => Some(rows + gap * 8),
-        Action::Down if to.y > from.y => Some(rows + gap * 8),
-        Action::Left if to.right() <= from.x => Some(gap + rows * 20),
-        Action::Right if to.x >= from.right() => Some(gap + rows * 20),
-        _ => None,
-    }
 }

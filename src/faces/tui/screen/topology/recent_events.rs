@@ -5,12 +5,12 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_app::screen::events::seen_at;
 use podlab_app::symbols::Meaning;
 use podlab_app::wording::status;
 use podlab_model::Meta;
 use podlab_model::core::Event;
 
-use crate::screen::events::seen_at;
 use crate::screen_context::ScreenContext;
 use crate::widget::text;
 

@@ -2,7 +2,7 @@
 
 use ratatui::layout::Rect;
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
 use podlab_app::pane::trace::diagram::{Diagram, Form, Lane, Message, Routine};
 use podlab_app::pane::trace::origin::Author;
 use podlab_app::pane::trace::words;
@@ -269,7 +269,7 @@ impl Drawing<'_> {
             let count = [("count", self.diagram.routine_count.into())];
             let routine = Ink::Muted.say(context.locale.with("trace-routine", &count));
             line = line.and(Ink::Yours.say(sign)).and(routine);
-            hits.add(canvas.row(y + 1), Target::Button(Action::Wide));
+            hits.add(canvas.row(y + 1), Target::Button(Command::Wide));
         }
         canvas.say(0, y + 1, line);
     }

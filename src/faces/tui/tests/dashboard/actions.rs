@@ -1,18 +1,19 @@
 //! Every action on every kind of object works and can be undone, or says why not.
 
-use podlab_app::action::Action;
+use podlab_app::command::Command;
+use podlab_app::dashboard::actions;
 use podlab_app::dashboard::scene::node_key;
-use podlab_app::dashboard::{Command, actions};
+use podlab_app::dashboard::status::Status;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scenario::failure::Progress;
 use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
-use crate::tests::SMALL;
+use crate::tests::{LARGE, SMALL};
 
 impl Learner {
     fn select(&mut self, key: ObjectKey) {
-        self.app.ui.dispatch_to_app(&Action::Dashboard(Command::Select(key)));
+        self.app.update(Command::SelectObject(key));
     }
 
     /// The objects that a user sees, without what changes by itself.
@@ -47,7 +48,7 @@ impl Learner {
         let (before, steps) = (self.state(), self.step_count());
         self.press(key);
         if self.step_count() == steps {
-            assert!(self.app.ui.notifier.shown().is_some(), "{key} on {object} says nothing");
+            assert!(self.app.notifier.shown().is_some(), "{key} on {object} says nothing");
             assert_eq!(self.state(), before);
             return false;
         }
@@ -150,4 +151,42 @@ fn a_repair_does_not_restore_lost_data() {
     user.press("0");
     user.pass(20);
     assert!(user.screen().contains("data lost"), "{}", user.screen());
+}
+
+#[slow]
+#[test]
+fn a_lesson_lists_the_actions_of_the_selection_and_shows_their_problems() {
+    let label = |user: &Learner| user.scene(|scene| actions::numbered(scene)[1].label.clone());
+    for size in [SMALL, LARGE] {
+        let mut user = Learner::at("ha-masters", size);
+        user.press("esc down");
+        user.move_to("down", Kind::Service, "web");
+        assert!(user.screen().contains(&format!("2 {}", label(&user))), "{}", user.screen());
+
+        user.press("2 wait:5s");
+        let title = user.scene(|scene| Status::of(scene).title(scene));
+        assert!(
+            user.status().problem_count() > 0 && user.screen().contains(&title),
+            "{}",
+            user.screen()
+        );
+    }
+
+    let mut beginner = Learner::at("first-service", LARGE);
+    beginner.press("esc down up");
+    assert!(
+        !beginner.screen().contains(&format!("2 {}", label(&beginner))),
+        "{}",
+        beginner.screen()
+    );
+}
+
+#[slow]
+#[test]
+fn a_lesson_offers_no_repair_of_its_own_failure() {
+    let mut user = Learner::at("worker-dies", LARGE);
+    user.press("'1' enter wait:20s esc down");
+    assert!(user.status().problem_count() > 0, "{}", user.screen());
+    assert_eq!(user.repair(), None);
+    assert!(!user.screen().contains("power on node-1"), "{}", user.screen());
 }

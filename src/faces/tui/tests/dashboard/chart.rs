@@ -3,7 +3,7 @@
 use podlab_app::dashboard::chart;
 use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::status::Status;
-use podlab_app::lab::time_chart::{Look, Row, TimeChart};
+use podlab_app::outcome::time_chart::{Look, Row, TimeChart};
 use podlab_scenario::load;
 use podlab_session::Session;
 use podlab_test_macros::slow;

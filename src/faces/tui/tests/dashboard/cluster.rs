@@ -73,11 +73,47 @@ fn a_call_is_marked_at_both_ends_while_it_fails() {
 
 #[slow]
 #[test]
-fn a_master_that_only_holds_a_lease_has_a_caption() {
-    let mut user = open(&LAB, SMALL);
-    let masters = rows_from(&mut user, "master-1").remove(0);
-    let caption = masters.split("master-1").nth(1).unwrap().split('●').next().unwrap();
-    assert!(!caption.trim().is_empty(), "{masters}");
+fn the_control_plane_opens_while_a_master_is_selected_or_broken() {
+    for size in [SMALL, LARGE, HUGE] {
+        let mut user = open(&LAB, size);
+        let is_open = |user: &mut Learner| {
+            user.screen().contains("API server") && user.screen().contains('★')
+        };
+        assert!(!is_open(&mut user), "{}", user.screen());
+
+        user.move_to("up", Kind::Node, "master");
+        assert!(is_open(&mut user), "{}", user.screen());
+
+        user.press("1");
+        user.pass(3);
+        user.move_to("down", Kind::Pod, "web");
+        assert!(is_open(&mut user) && user.screen().contains("data-db-0"), "{}", user.screen());
+    }
+}
+
+#[slow]
+#[test]
+fn a_pod_that_ignores_sigterm_shows_its_grace_period() {
+    for size in [SMALL, LARGE] {
+        let mut user = open(&LAB, size);
+        user.press("'kubectl run nap --image=busybox:1.36 -- sleep 999' enter wait:5s");
+        user.press("'kubectl delete pod nap --wait=false' enter wait:1s esc");
+        user.pass(5);
+        let ruler = rows_from(&mut user, "SIGTERM ignored").into_iter().take(2).collect::<String>();
+        assert!(ruler.contains("SIGKILL") && ruler.contains('┨'), "{}", user.screen());
+    }
+}
+
+#[slow]
+#[test]
+fn a_pending_pod_has_the_units_of_a_lesson_and_a_rollout_both_replicasets() {
+    let mut user = open(&LAB, LARGE);
+    user.press("4");
+    user.pass(5);
+    let cluster = rows_from(&mut user, "nodes")[..16].join("\n");
+    for fact in ["550m", "3450m", " new ", " old "] {
+        assert!(cluster.contains(fact), "{fact}\n{}", user.screen());
+    }
 }
 
 #[slow]

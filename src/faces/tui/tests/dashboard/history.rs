@@ -24,7 +24,7 @@ fn after_three_actions(size: (u16, u16)) -> Learner {
 #[track_caller]
 fn assert_shows_the_first_failure(user: &mut Learner) {
     assert!(user.session().is_in_the_past(), "{}", user.screen());
-    assert_eq!(user.app.ui.stack.front().name(), ScreenName::Dashboard);
+    assert_eq!(user.app.workspace.front(), ScreenName::Lesson);
     user.assert_told(&["app=typo"]);
     assert!(!user.told().contains("exceeded quota"), "{}", user.screen());
 }

@@ -1,19 +1,18 @@
 //! Which keys are the dashboard's, and which the shell's.
 
 use podlab_app::screen_name::ScreenName;
-use podlab_app::state::preferences::Keyboard;
+use podlab_app::state::terminals::Terminals;
 use podlab_engine::Seed;
 use podlab_model::{Kind, Meta, Pod};
 use podlab_session::Input;
 use podlab_test_macros::slow;
 
 use super::{LAB, Learner, open};
-use crate::capture::screenshot::{Keys, run_keys_on};
 use crate::tests::SMALL;
 
 impl Learner {
     fn front(&self) -> ScreenName {
-        self.app.ui.stack.front().name()
+        self.app.workspace.front()
     }
 }
 
@@ -29,7 +28,12 @@ fn random_navigation_never_changes_the_cluster() {
         }
 
         let inputs = user.session().learner_inputs().map(|entry| &entry.input);
-        let changes = Vec::from_iter(inputs.filter(|input| !matches!(input, Input::Note(_))));
+        // Esc leads to the shell, where these keys only edit an empty line.
+        let is_harmless = |input: &Input| {
+            matches!(input, Input::Note(_) | Input::Keys { .. } | Input::TerminalSize { .. })
+        };
+        let changes = Vec::from_iter(inputs.filter(|input| !is_harmless(input)));
+        assert_eq!(user.app.active.as_ref().unwrap().commands().count(), 0);
         assert!(changes.is_empty(), "seed {seed}: {changes:?}");
     }
 }
@@ -42,8 +46,8 @@ fn a_letter_starts_a_command_and_none_of_its_signs_is_an_action() {
     assert!(screen.contains("READY"), "{screen}");
     assert_eq!(user.step_count(), 0);
 
-    user.press("down");
-    assert_eq!(user.front(), ScreenName::Dashboard);
+    user.press("esc");
+    assert_eq!(user.front(), ScreenName::Lesson);
 }
 
 #[slow]
@@ -111,14 +115,6 @@ fn the_angle_brackets_look_at_earlier_events_and_return() {
     assert!(!user.session().is_in_the_past() && user.app.is_running());
 }
 
-#[test]
-fn scripted_keys_keep_their_meaning() {
-    let mut user = open(&LAB, SMALL);
-    run_keys_on(&mut user.app, Keyboard::Script, Keys::parse("2").unwrap(), SMALL);
-    assert_eq!(user.front(), ScreenName::Topology);
-    assert_eq!(user.step_count(), 0);
-}
-
 #[slow]
 #[test]
 fn from_home_a_pod_is_pending_after_two_keys() {
@@ -141,11 +137,11 @@ fn full_width_signs_are_keys_except_in_text() {
     assert_eq!(user.step_count(), 1);
 
     user.press("'？'");
-    assert_eq!(user.front(), ScreenName::Help);
+    assert_eq!(user.front(), ScreenName::Sheet);
     let screen = user.press("esc '、１，２'");
     assert!(user.front() == ScreenName::Failures && screen.contains("１，２"), "{screen}");
 
-    user.press("esc enter l '／'");
+    user.press("esc enter tab '／'");
     assert_eq!(user.front(), ScreenName::Filter);
     let screen = user.press("esc esc esc 'echo （３）？' enter wait:1s");
     assert!(screen.matches("（３）？").count() == 2, "{screen}");
@@ -156,10 +152,10 @@ fn full_width_signs_are_keys_except_in_text() {
 fn full_width_signs_are_keys_in_a_lesson_and_at_home() {
     let mut learner = Learner::in_lesson_like("sandbox", SMALL);
     learner.press("'？：'");
-    assert_eq!(learner.front(), ScreenName::Command);
+    assert_eq!(learner.front(), ScreenName::Failures);
 
     let app = crate::tests::app(podlab_scenario::Language::English, crate::tests::plain());
     let mut user = Learner::with(app, SMALL);
     user.press("'１'");
-    assert_eq!(user.front(), ScreenName::Dashboard);
+    assert_eq!(user.front(), ScreenName::Lesson);
 }

@@ -2,21 +2,21 @@
 
 use std::assert_matches;
 
+use podlab_app::guidance::selection;
 use podlab_app::lab::list::List;
-use podlab_app::lab::pane::{LabBlock, Pane, RowLook};
+use podlab_app::markup::lab_pane::{LabBlock, Pane, RowLook};
 use podlab_app::screen_name::ScreenName;
 use podlab_model::Kind;
 use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, Learner, open};
-use crate::screen::dashboard::item_of;
 use crate::tests::{LARGE, SMALL};
 
 impl Learner {
     fn menu(&self, words: &str) -> Pane {
-        let mut list = List::around(Some(item_of(&self.selected())));
+        let mut list = List::around(Some(selection::item_of(&self.selected())));
         list.search(words.to_owned());
-        list.pane(&self.app.ui.context(ScreenName::Failures))
+        list.pane(&self.app.ui().context(ScreenName::Failures))
     }
 }
 

@@ -51,7 +51,7 @@ fn open_in(session: &Session, size: (u16, u16), language: Language, theme: Theme
 
 impl Learner {
     fn scene<R>(&self, read: impl FnOnce(&Scene<'_>) -> R) -> R {
-        read(&Scene::of(&self.app.ui.context(ScreenName::Dashboard)).unwrap())
+        read(&Scene::of(&self.app.ui().context(ScreenName::Lesson)).unwrap())
     }
 
     fn status(&self) -> Arc<Status> {
@@ -106,7 +106,7 @@ impl Learner {
 
     /// Lets simulated time pass, without testing any fix meanwhile.
     pub(super) fn pass(&mut self, seconds: u64) {
-        let active = self.app.ui.active.as_mut().unwrap();
+        let active = self.app.active.as_mut().unwrap();
         while active.view().lab.is_skipping() {
             active.with_lab(|lab, session| lab.work(session));
         }
@@ -114,7 +114,7 @@ impl Learner {
             lab.run_for(session, SimDuration::from_secs(seconds));
             lab.finish_measuring(session);
         });
-        self.app.settle();
+        self.app.follow_session();
     }
 
     /// Presses one arrow until an object of this kind is selected, and returns how often.

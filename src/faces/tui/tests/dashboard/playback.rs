@@ -1,20 +1,20 @@
 //! A narrated scenario: its pauses, its results, and that watching it changes nothing.
 
+use podlab_session::attempt::Attempt;
 use std::sync::Arc;
 
-use podlab_app::dashboard::ending::Ending;
 use podlab_app::dashboard::narration::{Clock, Narration, Source};
-use podlab_app::lab::playback::{self, Audience};
-use podlab_app::lab::{closing, results};
+use podlab_app::guidance::scenario_ending::Ending;
 use podlab_app::locale::Locale;
+use podlab_app::outcome::{closing, results};
 use podlab_app::screen_name::ScreenName;
+use podlab_app::state::lab::playback::Audience;
 use podlab_lab::Programme;
 use podlab_model::Kind;
-use podlab_scenario::{Language, Run, Scenario, catalog, load};
+use podlab_scenario::{Language, Run, Scenario, SolutionState, catalog, load, narration};
 use podlab_test_macros::slow;
 
 use super::{Learner, words};
-use crate::app::playback::play_for;
 use crate::tests::SMALL;
 
 const FILE: &str = r#"apiVersion: podlab.dev/v1
@@ -61,7 +61,7 @@ spec:
 
 fn watch(scenario: Arc<Scenario>, size: (u16, u16)) -> Learner {
     let mut user = Learner::of(scenario, size);
-    play_for(&mut user.app, Audience::Viewer);
+    user.app.play_for(Audience::Viewer);
     user
 }
 
@@ -78,10 +78,11 @@ impl Learner {
         self.session().present().since(self.session().arrived_at()).as_secs()
     }
 
-    /// Lets wall time pass until the clock pauses by itself, and returns how many seconds that took.
+    /// Lets wall time pass until the clock pauses or a goal opens, and returns how many seconds that took.
     fn until_paused(&mut self) -> u64 {
         for frames in 0..10_000 {
-            if self.session().pace().is_paused() {
+            let awaits_solution = self.clock() == Some(Clock::AtGoal);
+            if self.session().pace().is_paused() || awaits_solution {
                 return frames / 4;
             }
             self.app.tick(250_000);
@@ -96,8 +97,14 @@ impl Learner {
         self.screen()
     }
 
+    /// Shows the solution of the open goal, runs it, and waits for the next pause.
+    fn play_solution(&mut self) {
+        self.press("? S enter");
+        self.until_paused();
+    }
+
     fn timeline(&self) -> &Programme {
-        self.app.ui.active.as_ref().unwrap().view().lab.programme().unwrap()
+        self.app.active.as_ref().unwrap().view().lab.programme().unwrap()
     }
 }
 
@@ -135,7 +142,7 @@ fn the_ending_compares_the_steps_and_leads_back_to_one() {
     user.next_step();
 
     let screen = user.press("space");
-    assert_eq!(user.app.ui.stack.front().name(), ScreenName::Results);
+    assert_eq!(user.app.workspace.front(), ScreenName::Results);
     assert!(screen.contains("Third point.") && !screen.contains("Fourth"), "{screen}");
     let steps = user.scene(Ending::of).unwrap().steps;
     let marks = Vec::from_iter(steps.iter().map(|step| (step.is_met, step.failed != "0")));
@@ -144,7 +151,7 @@ fn the_ending_compares_the_steps_and_leads_back_to_one() {
     user.press("down enter");
     assert_eq!(user.session().now().since(user.session().arrived_at()).as_secs(), 15);
     user.press("esc tab tab 1");
-    assert!(user.app.is_running() && user.app.ui.stack.front().name() == ScreenName::Dashboard);
+    assert!(user.app.is_running() && user.app.workspace.front() == ScreenName::Lesson);
 }
 
 #[slow]
@@ -210,7 +217,7 @@ fn a_command_a_skip_and_a_look_back_do_not_pass_a_step() {
 #[slow]
 #[test]
 fn a_quiet_wait_is_played_faster_unless_the_user_switches_that_off() {
-    let wall_seconds = ["", "8"].map(|keys| {
+    let wall_seconds = ["", "? 8"].map(|keys| {
         let mut user = watch_text(FILE);
         user.until_paused();
         user.next_step();
@@ -233,7 +240,8 @@ fn expectations_after_an_action_of_the_user_say_so() {
         user.until_paused();
         user.press(keys);
         user.next_step();
-        assert_eq!(words(&user.next_step()).contains(&note), is_noted, "{}", user.screen());
+        user.next_step();
+        assert_eq!(words(&user.panes().status).contains(&note), is_noted, "{}", user.screen());
         assert_eq!(words(&user.press("space")).contains(&note), is_noted, "{}", user.screen());
     }
 }
@@ -243,16 +251,13 @@ fn expectations_after_an_action_of_the_user_say_so() {
 fn the_source_marks_the_current_entry_and_opens_the_editor() {
     let mut user = watch_text(FILE);
     user.until_paused();
-    let excerpt = |user: &Learner| user.scene(Narration::of).unwrap().source.unwrap();
     assert_eq!(user.scene(Source::of).marked, 8..9);
-    assert_eq!(excerpt(&user).yaml, "{at: 3s, break: wrong-port, target: web, for: 8s}");
 
     user.next_step();
-    assert_eq!((user.scene(Source::of).marked, &*excerpt(&user).place), (11..16, "tour.yaml:12"));
-    assert!(excerpt(&user).yaml.ends_with("expect: {exitCode: 0}"), "{}", excerpt(&user).yaml);
+    assert_eq!(user.scene(Source::of).marked, 11..16);
 
     assert!(user.press("tab tab tab").contains("12    - at: 15s"), "{}", user.screen());
-    assert!(user.press("enter").contains("GNU nano"), "{}", user.screen());
+    assert!(user.press("esc enter").contains("GNU nano"), "{}", user.screen());
 }
 
 #[slow]
@@ -267,11 +272,24 @@ fn a_step_and_the_ending_fit_any_size() {
             user.screen();
         }
         user.resize(SMALL);
-        assert!(
-            user.screen().lines().count() <= 24
-                && user.screen().contains("esc cluster") == (user.clock().is_none())
-        );
+        assert!(user.screen().lines().count() <= 24 && user.screen().contains("? help"));
     }
+}
+
+#[slow]
+#[test]
+fn a_long_narration_scrolls_and_the_coming_steps_are_not_revealed() {
+    let long = format!("{} The last words.", "A very long text. ".repeat(60));
+    let mut user = watch_text(&FILE.replace("About **the** Service.", &long));
+    user.until_paused();
+    let guide = words(&user.panes().story);
+    assert!(guide.contains("Averylongtext") && !guide.contains("lastwords"), "{}", user.screen());
+
+    for _ in 0..80 {
+        assert!(!user.panes().story.contains("packer"), "{}", user.screen());
+        user.press("shift-down");
+    }
+    assert!(words(&user.panes().story).contains("Thelastwords."), "{}", user.screen());
 }
 
 /// All that `podlab run` reports about a timeline.
@@ -296,22 +314,47 @@ fn step_through(subject: Option<&str>) {
     let own = Vec::from_iter(all.iter().filter(|scenario| scenario.label("subject") == subject));
     assert_eq!(own.len(), if subject.is_some() { 3 } else { 1 });
 
-    for scenario in own {
+    // The released files have no goals, so watching them must change nothing at all.
+    let folder =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../../../tests/it/released/437505c22/experiments");
+    let released = Vec::from_iter(own.iter().filter_map(|scenario| {
+        let text = std::fs::read_to_string(format!("{folder}/{}.yaml", scenario.name())).ok()?;
+        Some(Arc::new(load("released.yaml", &text).unwrap()))
+    }));
+    assert_eq!(released.len(), 1);
+
+    for scenario in own.into_iter().chain(&released) {
         let mut user = watch(Arc::clone(scenario), SMALL);
-        let steps = playback::steps(user.timeline());
+        let steps = &scenario.spec().steps;
         assert!(steps.len() >= 2, "{}", scenario.name());
 
         user.until_paused();
-        for step in steps {
-            let narration = user.scene(Narration::of).unwrap();
-            let screen = user.screen();
-            assert_eq!(user.session().present(), step.pause_at, "{screen}");
-            assert!(words(&screen).contains(&words(&narration.say.replace('`', ""))), "{screen}");
-            user.next_step();
+        let mut told = Vec::new();
+        while user.clock() != Some(Clock::BeforeEnding) {
+            assert!(told.len() < 50, "{}", user.screen());
+            let step = user.scene(Narration::of).unwrap().step;
+            let say = narration::in_one_paragraph(steps[step].say.get(Language::English));
+            let opening = String::from_iter(words(&say.replace('`', "")).chars().take(30));
+            if words(&user.panes().story).contains(&opening) {
+                told.push(step);
+            }
+            match user.clock() {
+                Some(Clock::AtGoal) => user.play_solution(),
+                _ => drop(user.next_step()),
+            }
         }
+        told.dedup();
+        assert_eq!(told, Vec::from_iter(0..steps.len()), "{}", scenario.name());
 
         assert_eq!(user.clock(), Some(Clock::BeforeEnding), "{}", user.screen());
         user.press("space wait:20s");
+        if steps.iter().any(|step| step.goal.is_some()) {
+            let lesson = user.session().lesson();
+            let has_worked = |step: usize| lesson.steps()[step].solution == SolutionState::Worked;
+            assert!(lesson.goals().all(|(step, ..)| has_worked(step)), "{}", scenario.name());
+            assert!(user.timeline().items.iter().all(|item| item.has_passed() != Some(false)));
+            continue;
+        }
         let seed = user.session().cluster().seed().0;
         let unwatched = Programme::finished(Run::open(Arc::clone(scenario), seed).unwrap());
         assert_eq!(figures(user.timeline()), figures(&unwatched), "{}", scenario.name());
@@ -337,4 +380,64 @@ stepping_equals_running! {
     stepping_through_the_master_scenarios_equals_running_them: Some("masters"),
     stepping_through_the_quota_scenarios_equals_running_them: Some("quotas"),
     stepping_through_the_bad_day_equals_running_it: None,
+}
+
+const EXERCISE: &str = include_str!("../../../../../tests/it/lab/cases/exercise.yaml");
+
+/// Skips the question, and reads its answer.
+fn at_the_goal() -> Learner {
+    let mut user = watch_text(EXERCISE);
+    user.until_paused();
+    assert_eq!(user.clock(), Some(Clock::AtQuestion));
+    user.next_step();
+    assert_eq!(user.clock(), Some(Clock::AtAnswer));
+    user.next_step();
+    assert_eq!(user.clock(), Some(Clock::AtGoal));
+    user
+}
+
+fn points(user: &Learner) -> u32 {
+    user.session().lesson().points_earned(1)
+}
+
+#[test]
+fn a_question_is_answered_only_after_its_entry_has_run() {
+    let mut user = watch_text(EXERCISE);
+    user.until_paused();
+    let source = |user: &Learner| user.scene(Source::of).lines.join("\n");
+    assert!(!source(&user).contains("SECRET") && !source(&user).contains("answer: Refused"));
+
+    assert!(!user.press("1 enter").contains("SECRET reason"));
+    user.until_paused();
+    assert!(user.screen().contains("SECRET reason"), "{}", user.screen());
+    assert!(source(&user).contains("SECRET reason") && !source(&user).contains("SECRET solution"));
+}
+
+#[test]
+fn the_timeline_waits_for_a_goal_and_a_replay_agrees() {
+    let mut user = at_the_goal();
+    user.press("wait:60s esc 0 wait:5s esc");
+    assert!(user.clock() == Some(Clock::AtGoal) && !user.timeline().is_over());
+
+    // The check of the next entry wants exactly two, but judges no solution of a person's own.
+    user.run("kubectl scale deployment/web --replicas=2");
+    user.press("wait:3s");
+    user.run("kubectl scale deployment/web --replicas=3");
+    user.until_paused();
+    assert!(user.timeline().is_over() && points(&user) > 0, "{}", user.screen());
+    assert!(user.timeline().items.iter().all(|item| item.has_passed() != Some(false)));
+
+    let attempt = Attempt::parse("own", &user.session().attempt_text()).unwrap();
+    let replayed = attempt.replay().unwrap().finish();
+    assert_eq!(replayed.lesson().steps()[1].goal, user.session().lesson().steps()[1].goal);
+    assert_eq!(replayed.cluster().steps(), user.session().cluster().steps());
+}
+
+#[test]
+fn a_goal_whose_solution_was_seen_earns_no_points() {
+    let mut user = at_the_goal();
+    assert!(user.press("? S").contains("--replicas=2"));
+    user.run("kubectl scale deployment/web --replicas=2");
+    user.press("wait:5s");
+    assert_eq!((user.session().lesson().current(), points(&user)), (2, 0));
 }

@@ -4,9 +4,8 @@ use podlab_app::state::attempts::Opening;
 use podlab_lab::{Programme, saved_steps};
 use podlab_model::{Kind, Meta, Pod};
 use podlab_scenario::{Run, load};
-use podlab_session::Cluster;
-use podlab_session::Session;
 use podlab_session::attempt::Attempt;
+use podlab_session::{Cluster, Session};
 use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB, open};
@@ -43,7 +42,7 @@ fn check(session: &Session, workload: &str) {
     user.run(&format!("kubectl scale deployment {workload} --replicas=20"));
     user.pass(60);
 
-    let active = user.app.ui.active.as_ref().unwrap();
+    let active = user.app.active.as_ref().unwrap();
     let text = saved_steps::write(&active.session, "saved").unwrap();
     let mut run = Run::open(load("saved.yaml", &text).unwrap().into(), 1).unwrap();
     let mut programme = Programme::of(run.lesson(), run.cluster());
@@ -92,8 +91,29 @@ fn a_reload_and_a_link_show_the_runs_again() {
         while user.app.loading_percent().is_some() {
             user.app.tick(0);
         }
-        user.app.settle();
+        user.app.follow_session();
         let screen = user.press("tab tab");
         assert!(screen.contains("Run 2: preStop.sleep.seconds: 10"), "{screen}");
     }
+}
+
+#[slow]
+#[test]
+fn a_saved_file_names_no_generated_pod_and_runs_with_another_seed() {
+    let mut user = open(&LAB, SMALL);
+    user.move_to("down", Kind::Pod, "web");
+    user.press("right 1");
+    user.pass(15);
+    let pods = user.session().cluster().all::<Pod>();
+    let pod = pods.iter().find(|pod| pod.metadata.label("app") == Some("web")).unwrap();
+    let line = format!("kubectl delete pod {}", pod.metadata.name());
+    user.press("esc");
+    user.run(&line);
+    user.pass(15);
+
+    let text = saved_steps::write(user.session(), "saved").unwrap();
+    assert!(text.contains("$(pod app=web") && text.contains("break:"), "{text}");
+    let played =
+        Programme::finished(Run::open(load("saved.yaml", &text).unwrap().into(), 2).unwrap());
+    assert!(played.items.iter().all(|item| item.error().is_none() && item.mishaps().is_empty()));
 }

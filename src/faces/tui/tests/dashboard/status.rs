@@ -1,5 +1,6 @@
 //! The status stays true after a second action, and keeps the secrets of a lesson.
 
+use podlab_app::command::Command;
 use podlab_app::dashboard::fixes::Offer;
 use podlab_app::dashboard::history::{History, HistoryRow, Impact};
 use podlab_app::dashboard::repair;
@@ -107,7 +108,7 @@ fn a_pvc_that_is_still_terminating_is_not_repaired() {
 fn a_problem_shows_only_the_repair_of_its_own_cause() {
     let mut user = open(&LAB, LARGE);
     for failure in ["secret-missing", "policy-blocks"] {
-        crate::app::dashboard::inject(&mut user.app, failure);
+        user.app.update(Command::Inject(failure.to_owned()));
         user.pass(15);
     }
 
@@ -131,8 +132,9 @@ fn a_lesson_does_not_report_a_recovery_while_its_dns_is_down() {
     for _ in 0..6 {
         learner.pass(10);
         assert!(learner.status().problem_count() > 0, "{}", learner.screen());
-        let task = learner.panes().task;
-        assert!(!task.contains("healthy") && !task.contains("recovered"), "{task}");
+        let status = learner.panes().status;
+        assert!(!status.is_empty(), "{}", learner.screen());
+        assert!(!status.contains("healthy") && !status.contains("recovered"), "{status}");
     }
 }
 
@@ -236,10 +238,7 @@ fn a_failure_that_delays_a_loss_of_data_has_not_caused_it() {
     user.press("2");
     user.pass(2);
     for (master, key, seconds) in [("master-1", "3", 3), ("master-2", "4", 20)] {
-        crate::app::dashboard::select(
-            &mut user.app.ui,
-            &podlab_app::dashboard::scene::node_key(master),
-        );
+        user.app.update(Command::SelectObject(podlab_app::dashboard::scene::node_key(master)));
         user.press(key);
         user.pass(seconds);
     }

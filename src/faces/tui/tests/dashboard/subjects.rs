@@ -80,7 +80,7 @@ fn assert_headline_is_whole(user: &mut Learner) {
 fn assert_in_sight(user: &mut Learner, claim: &str, quota: &str) {
     let screen = user.screen();
     assert_headline_is_whole(user);
-    for name in ["master-1", "master-2", "master-3", "etcd ", claim] {
+    for name in ["master-1", "master-2", "master-3", claim] {
         assert!(screen.contains(name), "no {name}\n{screen}");
     }
     assert!(words(&screen).contains(&format!("quota{quota}")), "no quota\n{screen}");
@@ -160,16 +160,16 @@ fn two_masters_off_lose_the_quorum_and_one_key_restores_it() {
     user.pass(12);
     assert!(!user.session().cluster().etcd_summary().has_quorum());
     user.assert_told(&["no quorum"]);
-    assert!(user.screen().contains("etcd 1/3"));
+    assert!(user.screen().contains("etcd 1 of 3"));
 
     user.press("0");
     user.pass(40);
     assert!(user.session().cluster().etcd_summary().has_quorum());
-    assert!(user.screen().contains("etcd 2/3"), "the other failure stays\n{}", user.screen());
+    assert!(user.screen().contains("etcd 2 of 3"), "the other failure stays\n{}", user.screen());
 
     user.press("0");
     user.pass(40);
-    assert!(user.screen().contains("etcd 3/3"));
+    assert!(user.screen().contains("etcd 3 of 3"));
 }
 
 #[slow]
@@ -315,7 +315,7 @@ fn five_masters_outlast_the_loss_of_the_same_two() {
     user.run("fault quorum-lost");
     user.press("esc 9");
     for _ in 0..600 {
-        if user.press("wait:1s").contains("etcd 3/5") {
+        if user.press("wait:1s").contains("etcd 3 of 5") {
             return assert!(user.session().cluster().etcd_summary().has_quorum());
         }
     }
@@ -339,14 +339,15 @@ fn after_a_repair_the_status_is_about_the_failure_that_is_left() {
 #[slow]
 #[test]
 fn a_quota_names_its_namespace_only_among_several() {
-    let mut user = open(&LAB, SIZES[0]);
-    assert!(!user.screen().contains("namespace default"), "{}", user.screen());
+    let mut user = open(&LAB, SIZES[1]);
+    assert!(!user.screen().contains("▾ default"), "{}", user.screen());
 
     user.press("'kubectl create namespace trial' enter wait:1s");
     user.press("'kubectl -n trial create quota small --hard=pods=2' enter wait:1s");
     let screen = user.press("'kubectl -n trial run one --image=nginx' enter wait:5s esc");
-    for (namespace, usage) in [("default", "4/8 pods"), ("trial", "1/2 pods")] {
-        let above = screen.lines().take_while(|row| !row.contains(usage)).last().unwrap();
-        assert_eq!(above.trim(), format!("namespace {namespace}"), "{screen}");
+    for (namespace, usage) in [("default", "pods 4 of 8"), ("trial", "pods 1 of 2")] {
+        let above = screen.lines().take_while(|row| !row.contains(usage));
+        let heading = above.filter(|row| row.contains('▾')).last().unwrap();
+        assert!(screen.contains(usage) && heading.contains(namespace), "{screen}");
     }
 }

@@ -44,8 +44,7 @@ enum Tie {
 }
 
 pub(super) fn groups(scene: &Scene<'_>) -> Vec<Group> {
-    let mut problems =
-        Vec::from_iter(problem::all(&scene.picture).into_iter().map(|dated| dated.problem));
+    let mut problems = problem::all(&scene.picture);
     for recorded in recorded_problems(scene).into_iter().chain(undrawn_problems(scene, &problems)) {
         if !problems
             .iter()
@@ -175,8 +174,6 @@ fn is_listed(scene: &Scene<'_>, problem: &Problem) -> bool {
         scene.picture.bands.iter().any(|band| band.is_system && band.id.name == pod.namespace)
     };
     match problem {
-        // The Pod or the PVC has its own problem then.
-        Problem::NoDisk { .. } | Problem::Forbidden { .. } => false,
         Problem::Terminating { pod } | Problem::Unstable { pod } => !is_system(pod),
         // A static Pod repeats what the row of its master says.
         Problem::Unready { pod } | Problem::Failing { pod, .. } if is_system(pod) => {
@@ -198,10 +195,7 @@ fn rank(problem: &Problem) -> u8 {
         Problem::Master { .. } => 1,
         Problem::NoQuorum(_) | Problem::Idle(_) | Problem::Ailing { .. } => 2,
         Problem::Unnoticed { .. } | Problem::NodeNotReady { .. } | Problem::Restricted { .. } => 3,
-        Problem::Claim { .. }
-        | Problem::Held { .. }
-        | Problem::NoDisk { .. }
-        | Problem::Forbidden { .. } => 4,
+        Problem::Claim { .. } | Problem::Held { .. } => 4,
         Problem::Denied { .. } | Problem::JobFailed { .. } => 5,
         Problem::Failing { .. } | Problem::Unscheduled { .. } => 6,
         Problem::Unready { .. } | Problem::Unstable { .. } | Problem::Lacking { .. } => 7,

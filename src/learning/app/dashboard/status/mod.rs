@@ -20,12 +20,17 @@ use podlab_engine::Sort;
 use podlab_lab::cause_of_call;
 use podlab_lab::recording::Subject;
 use podlab_model::ObjectKey;
+use podlab_picture::{Picture, problem};
 use podlab_scenario::assumptions::unresolved_calls;
 
+use super::cache;
 use super::scene::Scene;
-use crate::lab::draft::{self, Mistake};
+use crate::context::{Context, Medium};
+use crate::picture::ink::Ink;
+use crate::picture::phrase::Phrase;
+use crate::remark::Remark;
+use crate::state::lab::draft::{self, Mistake};
 use crate::symbols::Meaning;
-use crate::web::content::Remark;
 pub use quotation::Quotation;
 
 pub struct Status {
@@ -43,6 +48,10 @@ pub struct StatusRow {
     pub severity: Severity,
     /// What is wrong and what follows from it, such as `web cannot reach db, so requests to /order fail`.
     pub summary: String,
+    /// The same without what follows from it.
+    fact: String,
+    /// Whether its cause is only a Pod that starts or stops.
+    is_passing: bool,
     /// Why, or what happens next.
     pub detail: Option<String>,
     pub quotation: Option<Quotation>,
@@ -78,8 +87,7 @@ impl Status {
     #[must_use]
     pub fn of(scene: &Scene<'_>) -> Arc<Self> {
         let mistake = scene.active.view.lab.draft.mistake.as_ref();
-        let cache = &scene.active.view.dashboard.status;
-        cache.get(scene, mistake.map(|mistake| mistake.message.clone()), || {
+        cache::recall(scene, mistake.map(|mistake| mistake.message.clone()), || {
             Self::work_out(scene, mistake)
         })
     }
@@ -178,12 +186,53 @@ impl Status {
     pub fn invitation(&self, scene: &Scene<'_>) -> String {
         scene.context.text(if self.is_empty_cluster {
             "status-invitation-empty"
-        } else if scene.context.is_on_page() {
+        } else if scene.context.medium == Medium::Page {
             "status-invitation-on-page"
         } else {
             "status-invitation"
         })
     }
+}
+
+/// For the last row of a lesson's picture: what is worst. Its cause is left to *why*, since it may
+/// be what the lesson asks next.
+#[must_use]
+pub fn in_one_line(context: &Context<'_>, drawn: &Picture) -> Option<Phrase> {
+    // Most pictures show nothing wrong, and then need no diagnosis.
+    if problem::all(drawn).is_empty() {
+        return None;
+    }
+    let status = Status::of(&Scene::of(context)?);
+
+    // What goes wrong in another team's namespace is no news while the picture is about this one.
+    let has_subject = drawn.groups().any(|group| group.is_subject);
+    let is_elsewhere = |key: &ObjectKey| {
+        drawn
+            .bands
+            .iter()
+            .any(|band| band.id.name == key.namespace && !band.has_subject && !band.is_system)
+    };
+    let is_near = |row: &&StatusRow| {
+        !has_subject || !row.clients.is_empty() || !row.causes.first().is_some_and(is_elsewhere)
+    };
+    // A Pod that is on its way alarms no learner, unless requests fail meanwhile.
+    let mut problems =
+        status.rows.iter().filter(|row| !row.is_passing || !row.clients.is_empty()).filter(is_near);
+    let worst = problems.next()?;
+
+    let ink = if worst.severity == Severity::Failure { Ink::Alarm } else { Ink::Busy };
+    let mark = context.symbols.symbol(worst.severity.meaning());
+    let values = [("text", worst.summary.as_str().into()), ("count", problems.count().into())];
+    let wordings = [
+        context.locale.with("status-with-more", &values),
+        worst.summary.clone(),
+        worst.fact.clone(),
+    ];
+    wordings
+        .into_iter()
+        .filter(|text| !text.is_empty())
+        .map(|text| ink.say(format!("{mark} {text}")))
+        .reduce(Phrase::or)
 }
 
 impl StatusRow {

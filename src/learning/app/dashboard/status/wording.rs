@@ -17,7 +17,7 @@ use super::grouping::{Group, client_of, object_of, pod_of};
 use super::{Severity, StatusRow, masters, quotation};
 use crate::dashboard::scene::{Scene, node_key};
 use crate::dashboard::{chart, duration};
-use crate::lab::words::count;
+use crate::outcome::words::count;
 
 /// Slow requests are described by those of this much time.
 const LATENCY_WINDOW: SimDuration = SimDuration::from_secs(3);
@@ -35,7 +35,7 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
     let effects = effects(scene, group);
     let severity = if effects.is_empty() { words.severity } else { Severity::Failure };
     let summary = match effects.is_empty() {
-        true => words.fact,
+        true => words.fact.clone(),
         false => scene.context.sentence(
             "status-with-effects",
             &[("fact", &words.fact), ("effects", &list(scene, effects))],
@@ -69,6 +69,8 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
     StatusRow {
         severity,
         summary: scene.printable(&summary),
+        fact: scene.printable(&words.fact),
+        is_passing: words.severity == Severity::Progress,
         detail: words.detail.map(|detail| scene.printable(&detail)),
         quotation: quotation::of(scene, head),
         lanes: chart::lanes_of_problem(scene, head, &causes, &affected),
@@ -429,7 +431,7 @@ fn of_clients(scene: &Scene<'_>, group: &Group) -> Words {
         _ if scene.is_secret() => (Severity::Failure, None),
         Problem::Slow { .. } => (Severity::Warning, latency(scene, &all)),
         _ if has_cause => (Severity::Failure, cause(scene, group)),
-        Problem::Losing { loss: Some(loss), .. } => (
+        Problem::Losing { loss, .. } => (
             Severity::Failure,
             Some(
                 scene

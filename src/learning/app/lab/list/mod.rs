@@ -1,5 +1,6 @@
-//! The one menu of what can be broken or repaired. On the dashboard it also has the views and commands.
+//! The one menu: what can be broken or repaired, and every command, view and term.
 
+pub mod entries;
 mod pane;
 mod plans;
 mod rows;
@@ -7,20 +8,17 @@ mod rows;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
-use podlab_lab::variant;
 use podlab_scenario::catalog;
 use podlab_scenario::failure::{self, Need, Plan};
 use podlab_session::{Fault, Session};
 
-use crate::action::Action;
+use crate::command::dialog::Confirm;
+use crate::command::{Command, Targets};
 use crate::context::Context;
-use crate::dashboard::{self, menu};
-use crate::lab::repairs::NextFailure;
-use crate::lab::words;
+use crate::shared::Shared;
 use crate::state::active_session::ActiveSession;
-use crate::state::preferences::Keyboard;
+use crate::state::lab::LabCommand;
 use crate::topology_item::TopologyItem;
-
 use plans::{Plans, Query};
 use rows::{Row, RowKey, Section};
 
@@ -28,6 +26,8 @@ use rows::{Row, RowKey, Section};
 pub struct List {
     /// What can happen to this comes first.
     around: Option<TopologyItem>,
+    /// Whether a term of the reference comes before a failure of the same name.
+    pub prefers_terms: bool,
     words: String,
     /// What the words mean, which is worked out once for each search.
     query: OnceCell<Query>,
@@ -41,19 +41,9 @@ pub struct List {
     history: OnceCell<Vec<Fault>>,
 }
 
-/// What enter has asked for.
-pub enum Choice {
-    Break(Box<Plan>),
-    RepairAndBreak(NextFailure),
-    Repair(Arc<Plan>),
-    ShowHistory,
-    Action(Action),
-    Restart,
-    OpenLab,
-    OpenHarden,
-    Inject(Fault),
-    /// A single fault with several targets, by its caption. The learner has to pick one.
-    PickTarget(&'static str),
+/// Enter on a failure is not expected to leave the session, so that is asked first.
+fn open_lab(context: &Context<'_>) -> Command {
+    Confirm::new(context.text("confirm-open-lab"), Command::Visit(catalog::LAB.to_owned())).into()
 }
 
 impl List {
@@ -110,13 +100,13 @@ impl List {
         self.rows(context).is_empty()
     }
 
-    pub fn enter(&mut self, context: &Context<'_>) -> Option<Choice> {
+    /// `None` if enter only folds or unfolds something.
+    pub fn enter(&mut self, context: &Context<'_>) -> Option<Command> {
         let mut rows = self.rows(context);
         Some(match rows.swap_remove(self.cursor(context, &rows)?) {
-            Row::History => Choice::ShowHistory,
-            Row::Entry(entry) => entry.choice,
-            Row::Harden => Choice::OpenHarden,
-            Row::Repair(plan) => Choice::Repair(Arc::clone(plan)),
+            Row::Entry(entry) => entry.command,
+            Row::Harden => Command::Visit(catalog::HARDEN.to_owned()),
+            Row::Repair(plan) => Command::Lab(LabCommand::Repair(Shared(Arc::clone(plan)))),
             Row::Heading { section, .. } => {
                 self.unfold(section, !self.unfolded.contains(&section));
                 return None;
@@ -124,51 +114,31 @@ impl List {
             Row::Failure(failure) => {
                 // A plan remembers what it has to restore, so it is made from this very instant.
                 self.plans.take();
-                let next = |target| NextFailure::named(&failure.name, target);
                 match self.plans_of(failure, context.cluster()?) {
-                    Ok(plans) if repairs_first(context) => {
-                        // The repair may leave the likeliest node without a Pod.
-                        let plan = self.turned(&plans);
-                        let is_chosen = self.turns != 0 || self.plans.borrow().object.is_some();
-                        Choice::RepairAndBreak(next(match is_chosen {
-                            true => plan.target.as_ref().map(words::target),
-                            false => variant::target_to_repeat(plan),
-                        }))
+                    Ok(plans) => {
+                        Command::Lab(LabCommand::Break(Shared::new(self.turned(&plans).clone())))
                     }
-                    Ok(plans) => Choice::Break(Box::new(self.turned(&plans).clone())),
-                    // The lab has all that any failure needs, once it is repaired.
-                    Err(_) if repairs_first(context) && is_lab(context) => Choice::RepairAndBreak(
-                        next(self.plans.borrow().object.as_ref().map(words::target)),
-                    ),
-                    Err(need) if let Some(entry) = addition_for(context, need) => entry.choice,
-                    Err(_) => can_open_lab(context).then_some(Choice::OpenLab)?,
+                    Err(need) if let Some(entry) = addition_for(context, need) => entry.command,
+                    Err(_) => can_open_lab(context).then(|| open_lab(context))?,
                 }
             }
-            Row::Fault(row) if row.others.is_empty() => Choice::Inject(row.first.fault),
-            Row::Fault(row) => Choice::PickTarget(row.caption()),
+            Row::Fault(row) if row.others.is_empty() => Command::InjectFault(row.first.fault),
+            Row::Fault(row) => Command::PickTarget(Targets {
+                caption: row.caption(),
+                words: self.words.clone(),
+                selected: self.selected(),
+            }),
         })
-    }
-
-    /// The chosen failure, on top of whatever is broken.
-    pub fn combine(&mut self, context: &Context<'_>) -> Option<Choice> {
-        let rows = self.rows(context);
-        let Row::Failure(failure) = rows[self.cursor(context, &rows)?] else { return None };
-
-        self.plans.take();
-        let plans =
-            self.plans_of(failure, context.cluster()?).ok().filter(|_| repairs_first(context))?;
-        Some(Choice::Break(Box::new(self.turned(&plans).clone())))
     }
 
     /// Outside the lab, an enter that follows `? x` by accident must break nothing.
     fn cursor(&self, context: &Context<'_>, rows: &[Row<'_>]) -> Option<usize> {
         let is_meant = is_lab(context)
-            || is_on_dashboard(context)
+            || context.is_sandbox()
             || !self.words.is_empty()
             || self.around.is_some();
         rows.iter().position(|row| match (&self.chosen, row) {
             (Some(chosen), _) => row.key() == *chosen,
-            (None, Row::History) => false,
             (None, Row::Harden | Row::Entry(_)) => !self.words.is_empty(),
             (None, Row::Repair(_)) => self.around.is_none(),
             (None, Row::Heading { .. }) => !is_meant,
@@ -182,24 +152,8 @@ impl List {
     }
 }
 
-/// Failures add up, except for scripted keys, which expect each to meet a sound cluster.
-fn repairs_first(context: &Context<'_>) -> bool {
-    let is_scripted = context.preferences().keyboard == Keyboard::Script;
-    context.active.is_some_and(|active| {
-        let lab = &active.view.lab;
-        let is_open = lab.live.last_failure().is_some_and(|item| !item.is_over());
-        is_scripted
-            && active.session.lesson().is_sandbox()
-            && (is_open || lab.live.broken().next().is_some())
-    })
-}
-
-fn is_on_dashboard(context: &Context<'_>) -> bool {
-    context.active.is_some_and(dashboard::is_shown)
-}
-
-fn addition_for(context: &Context<'_>, need: Need) -> Option<menu::Entry> {
-    is_on_dashboard(context).then(|| menu::for_need(context, need))?
+fn addition_for(context: &Context<'_>, need: Need) -> Option<entries::Entry> {
+    context.is_sandbox().then(|| entries::for_need(context, need))?
 }
 
 fn is_lab(context: &Context<'_>) -> bool {

@@ -2,22 +2,19 @@
 
 use podlab_scenario::failure::{Failure, Need};
 
-use crate::context::Context;
-use crate::lab::pane::{LabBlock, Offer, Pane, RowLook};
-use crate::lab::repairs::{self};
-use crate::lab::report::Sentence;
-use crate::lab::{runs, words};
-use crate::symbols::Meaning;
-use crate::web::command::Key;
-
 use super::rows::{Row, Section};
-use super::{List, addition_for, can_open_lab, is_lab, is_on_dashboard, repairs_first};
+use super::{List, addition_for, can_open_lab};
+use crate::button::Key;
+use crate::context::Context;
+use crate::markup::lab_pane::{LabBlock, Offer, Pane, RowLook};
+use crate::outcome::report::Sentence;
+use crate::outcome::{runs, words};
+use crate::symbols::Meaning;
 
 impl List {
     #[must_use]
     pub fn pane(&self, context: &Context<'_>) -> Pane {
-        let id = if is_on_dashboard(context) { "dashboard-palette" } else { "fault-title" };
-        let title = [Some(context.text(id)), self.selected()];
+        let title = [Some(context.text("dashboard-palette")), self.selected()];
         let title = Vec::from_iter(title.into_iter().flatten()).join(": ");
         let mut pane = Pane { title, search: Some(self.words.clone()), ..Pane::default() };
 
@@ -53,10 +50,6 @@ impl List {
     fn describe(&self, context: &Context<'_>, row: &Row<'_>, pane: &mut Pane) -> Option<String> {
         let (details, enter) = match row {
             Row::Entry(_) => (Vec::new(), "key-open"),
-            Row::History => (
-                vec![LabBlock::say(context.text("lab-about-account"), Meaning::Text)],
-                "key-lab-show",
-            ),
             Row::Harden => {
                 (vec![LabBlock::say(context.text("board-about"), Meaning::Text)], "key-open")
             }
@@ -92,21 +85,8 @@ impl List {
         failure: &Failure,
         pane: &mut Pane,
     ) -> Option<String> {
-        let broken = Vec::from_iter(context.active?.view.lab.live.broken());
-        let repair =
-            repairs::titles(context, &broken).filter(|_| repairs_first(context)).map(|titles| {
-                LabBlock::Remark {
-                    text: context.sentence("lab-repairs-first", &[("titles", &titles)]),
-                }
-            });
-
         let plans = match self.plans_of(failure, context.cluster()?) {
             Ok(plans) => plans,
-            Err(_) if repairs_first(context) && is_lab(context) => {
-                pane.details.extend(repair);
-                pane.offers.push(Offer::enter("key-lab-cause"));
-                return None;
-            }
             Err(need) => {
                 let mut sentences =
                     vec![Sentence::new(words::needs(context.locale, need), Meaning::Warning)];
@@ -126,14 +106,10 @@ impl List {
 
         let plan = self.turned(&plans);
         let say = words::say(context.locale, plan);
-        pane.details.extend(repair);
+
         pane.details
             .extend([LabBlock::say(say, Meaning::Text), LabBlock::commands(&plan.causes())]);
         pane.offers.push(Offer::enter("key-lab-cause"));
-        if repairs_first(context) {
-            pane.offers.push(Offer { key: Key::Cycle, name: "tab", hint: "key-lab-combine" });
-        }
-
         let target = plan.target.as_ref()?;
         pane.marked.push(target.clone());
         if plans.len() == 1 {
@@ -141,7 +117,7 @@ impl List {
         }
         pane.offers.push(Offer {
             key: Key::Right,
-            name: context.symbols.pick("←→", "left/right"),
+            name: Some(context.symbols.pick("←→", "left/right")),
             hint: "key-lab-target",
         });
         Some(format!("{} {}", target.name, context.symbols.pick("‹›", "<>")))
@@ -158,9 +134,8 @@ fn block(
 ) -> LabBlock {
     let locale = context.locale;
     let (look, title, detail) = match row {
-        Row::History => (RowLook::Account, context.text("history-title"), None),
-        Row::Entry(entry) => (RowLook::Command, entry.label.clone(), None),
-        Row::Harden => (RowLook::Account, context.text("board-home"), None),
+        Row::Entry(entry) => (RowLook::Command, entry.label.clone(), Some(entry.name.to_owned())),
+        Row::Harden => (RowLook::Elsewhere, context.text("board-home"), None),
         Row::Repair(plan) => {
             let title = context
                 .sentence("lab-undo-title", &[("title", words::title(locale, &plan.failure))]);
@@ -171,7 +146,8 @@ fn block(
                 Section::Failures(group) => words::group(locale, *group),
                 Section::Faults => context.text("lab-group-faults"),
                 Section::Views => context.text("help-views"),
-                Section::Session => context.text("dashboard-palette-session"),
+                Section::Session => context.text("menu-commands"),
+                Section::Terms => context.text("docs-title"),
                 Section::Unavailable => context.text("dashboard-palette-unavailable"),
             };
             let more =

@@ -8,11 +8,10 @@ use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{self, Failure, Group, Need, Plan, Survey, Target};
 use podlab_session::Cluster;
 
+use super::List;
 use crate::context::Context;
 use crate::dashboard::actions::CHECKED_PODS_MAX;
 use crate::topology_item::TopologyItem;
-
-use super::{List, is_on_dashboard};
 
 /// The arrows go through this many targets. Any other can be selected in the picture.
 const TARGETS_MAX: usize = 12;
@@ -102,7 +101,7 @@ impl List {
     /// Why the dashboard cannot inject a failure. This plans one target and no fixes, to be quick.
     pub(super) fn need_of(&self, context: &Context<'_>, failure: &Failure) -> Option<Need> {
         let cluster = context.cluster()?;
-        if !is_on_dashboard(context) || cluster.count_of(Kind::Pod) > CHECKED_PODS_MAX {
+        if !context.is_sandbox() || cluster.count_of(Kind::Pod) > CHECKED_PODS_MAX {
             return None;
         }
         if let Some(known) = self.current_plans(cluster).needs.get(&failure.name) {

@@ -5,19 +5,19 @@ use std::sync::Arc;
 use podlab_engine::Sort;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::failure::{self, Failure, Group, Plan, Target};
-use podlab_scenario::{Command, catalog};
+use podlab_scenario::{Command as ScriptLine, catalog};
 use podlab_session::{Fault, Session};
 
+use super::plans::concerns;
+use super::{List, entries, is_lab};
+use crate::command::Command;
 use crate::context::Context;
-use crate::dashboard::menu;
-use crate::guidance::secrets;
+use crate::guidance::availability;
 use crate::pane::fault_options::{self, FaultOption, FaultRow};
+use crate::secrets;
 use crate::state::active_session::ActiveSession;
 use crate::topology_item::TopologyItem;
 use crate::wording::fault_effect::caption;
-
-use super::plans::concerns;
-use super::{List, is_lab, is_on_dashboard};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
@@ -25,6 +25,7 @@ pub(super) enum Section {
     Faults,
     Views,
     Session,
+    Terms,
     /// The failures that cannot happen at present.
     Unavailable,
 }
@@ -46,7 +47,8 @@ impl<'a> Members<'a> {
             Section::Failures(Group::Network)
             | Section::Faults
             | Section::Views
-            | Section::Session => 0,
+            | Section::Session
+            | Section::Terms => 0,
             Section::Failures(_) => 1,
         };
         Self { section, rows: rows.collect(), shown }
@@ -54,9 +56,8 @@ impl<'a> Members<'a> {
 }
 
 pub(super) enum Row<'a> {
-    History,
     Harden,
-    Entry(menu::Entry),
+    Entry(entries::Entry),
     Repair(&'a Arc<Plan>),
     Heading { section: Section, hidden: usize },
     Failure(&'a Failure),
@@ -65,9 +66,8 @@ pub(super) enum Row<'a> {
 
 #[derive(PartialEq)]
 pub(super) enum RowKey {
-    History,
     Harden,
-    Entry(String),
+    Entry(String, &'static str),
     Repair(String, Option<ObjectKey>),
     Heading(Section),
     Failure(String),
@@ -78,8 +78,7 @@ pub(super) enum RowKey {
 impl Row<'_> {
     pub(super) fn key(&self) -> RowKey {
         match self {
-            Self::History => RowKey::History,
-            Self::Entry(entry) => RowKey::Entry(entry.label.clone()),
+            Self::Entry(entry) => RowKey::Entry(entry.label.clone(), entry.name),
             Self::Harden => RowKey::Harden,
             Self::Repair(plan) => RowKey::Repair(plan.failure.name.clone(), plan.target.clone()),
             Self::Heading { section, .. } => RowKey::Heading(*section),
@@ -95,6 +94,17 @@ impl List {
     pub(super) fn rows<'a>(&self, context: &Context<'a>) -> Vec<Row<'a>> {
         let Some(active) = context.active else { return Vec::new() };
         let session = &active.session;
+
+        // As in k9s and vim, a colon begins a name.
+        if let Some(word) = self.words.strip_prefix([':', '：']) {
+            return entries::named(context, &word.trim().to_lowercase())
+                .into_iter()
+                .map(Row::Entry)
+                .collect();
+        }
+        if !availability::is_available(context, &Command::Fault) {
+            return self.without_failures(context);
+        }
 
         let mut failures = failure::all(session.scenario());
         let selected = self.selected();
@@ -123,15 +133,8 @@ impl List {
             first.retain(|row| !undone_anyway(row));
         }
         let first = Vec::from_iter(first.into_iter().map(Row::Fault));
-        let (mut additions, mut entries) = (Vec::new(), Vec::new());
-        if is_on_dashboard(context) {
-            additions = menu::of_additions(context);
-            entries = vec![
-                (Section::Views, menu::of_views(context)),
-                (Section::Session, menu::of_session(context, active)),
-            ];
-        }
-
+        let additions =
+            if context.is_sandbox() { entries::of_additions(context) } else { Vec::new() };
         let is_free = context.class.is_none() && !active.view.is_only_lesson;
         let harden = (is_lab(context) && is_free).then_some(Row::Harden);
         if !self.words.is_empty() {
@@ -144,54 +147,83 @@ impl List {
             };
             let mut unavailable = Vec::from_iter(named.extract_if(.., is_unavailable));
             unavailable.extend(others.extract_if(.., is_unavailable));
+            let entries = [additions, entries::of_views(context), entries::of_commands(context)];
+            let (mut exact, entries): (Vec<_>, Vec<_>) =
+                self.found(entries.into_iter().flatten()).partition(|entry| {
+                    entry.name == self.words.trim() && !matches!(entry.command, Command::View(_))
+                });
+            let mut terms = Vec::from_iter(self.found(entries::of_terms(context)));
+            if let Some(meant) = entries::looked_up(context, self.words.trim()) {
+                terms.retain(|term| term.name != meant.name);
+                if self.prefers_terms { exact.push(meant) } else { terms.insert(0, meant) }
+            }
+
+            // A guess at a typo must not stand beside what was typed exactly.
+            if !(exact.is_empty() && entries.is_empty() && terms.is_empty()) {
+                for found in [&mut others, &mut unavailable] {
+                    found.retain(|it| !failure::is_guessed(it, &query.failure));
+                }
+            }
+
             let [named, others, unavailable] =
                 [named, others, unavailable].map(|found| found.into_iter().map(Row::Failure));
+            let [exact, entries, terms] =
+                [exact, entries, terms].map(|found| found.into_iter().map(Row::Entry));
             let harden = harden.filter(|_| self.words.trim() == catalog::HARDEN);
-            let words = self.words.to_lowercase();
-            let is_found = |entry: &menu::Entry| {
-                words.split_whitespace().all(|word| entry.label.to_lowercase().contains(word))
-            };
-            let entries = additions
-                .into_iter()
-                .chain(entries.into_iter().flat_map(|(_, entries)| entries))
-                .filter(is_found)
-                .map(Row::Entry);
             let faults = faults.into_iter().map(Row::Fault);
-            return harden
-                .into_iter()
-                .chain(first)
-                .chain(named)
-                .chain(entries)
+            let by_name = harden.into_iter().chain(exact).chain(first).chain(named);
+            return by_name
                 .chain(faults)
                 .chain(others)
+                .chain(entries)
+                .chain(terms)
                 .chain(unavailable)
                 .collect();
         }
 
         let live = &active.view.lab.live;
-        let has_history = is_open && live.actions().next().is_some() && !is_on_dashboard(context);
         let mut rows =
-            Vec::from_iter((has_history && self.around.is_none()).then_some(Row::History));
-        rows.extend(live.broken().rev().filter(|_| is_open).map(Row::Repair).chain(first));
+            Vec::from_iter(live.broken().rev().filter(|_| is_open).map(Row::Repair).chain(first));
         rows.extend(additions.into_iter().map(Row::Entry));
 
-        let mut sections = if is_on_dashboard(context) {
+        let mut sections = if context.is_sandbox() {
             self.sections_around(context, failures, faults)
         } else {
             self.add_own_rows(context, &mut failures, &faults, &mut rows);
             let faults = Members::of(Section::Faults, faults.into_iter().map(Row::Fault));
             groups(&failures).chain([faults]).collect()
         };
-        sections.extend(
-            entries.into_iter().map(|(section, entries)| {
-                Members::of(section, entries.into_iter().map(Row::Entry))
-            }),
-        );
+        sections.extend(other_sections(context));
         sections.stable_sort_by_key(|members| members.section == Section::Unavailable);
 
         rows.extend(sections.into_iter().flat_map(|members| self.headed(members)));
         rows.extend(harden);
         rows
+    }
+
+    /// Those that have every word of the search in their label or their name.
+    fn found(
+        &self,
+        entries: impl IntoIterator<Item = entries::Entry>,
+    ) -> impl Iterator<Item = entries::Entry> {
+        let words = self.words.to_lowercase();
+        entries.into_iter().filter(move |entry| {
+            let label = entry.label.to_lowercase();
+            words.split_whitespace().all(|word| label.contains(word) || entry.name.contains(word))
+        })
+    }
+
+    /// The menu of an exam.
+    fn without_failures<'a>(&self, context: &Context<'a>) -> Vec<Row<'a>> {
+        if self.words.is_empty() {
+            return other_sections(context)
+                .into_iter()
+                .flat_map(|members| self.headed(members))
+                .collect();
+        }
+        let entries =
+            [entries::of_terms(context), entries::of_views(context), entries::of_commands(context)];
+        self.found(entries.into_iter().flatten()).map(Row::Entry).collect()
     }
 
     /// The dashboard's groups. Those with failures of the selected object come first, and show them all.
@@ -279,8 +311,8 @@ fn faults_of_lesson(session: &Session) -> Vec<&'static str> {
         .iter()
         .filter(|_| !secrets::is_puzzle(session.lesson()));
     let lines = solutions.flat_map(|it| &it.run).filter(|line| line.starts_with("fault "));
-    let faults = lines.filter_map(|line| match Command::parse(line) {
-        Ok(Command::Fault(fault)) => Some(caption(&fault)),
+    let faults = lines.filter_map(|line| match ScriptLine::parse(line) {
+        Ok(ScriptLine::Fault(fault)) => Some(caption(&fault)),
         _ => None,
     });
     faults.collect()
@@ -290,4 +322,13 @@ fn faults_of_lesson(session: &Session) -> Vec<&'static str> {
 fn is_in_an_undo(repair: &Fault, active: &ActiveSession) -> bool {
     let line = format!("fault {}", podlab_scenario::fault_syntax::to_text(repair));
     active.view.lab.live.broken().any(|plan| plan.commands(&plan.failure.undo).contains(&line))
+}
+
+fn other_sections<'a>(context: &Context<'a>) -> [Members<'a>; 3] {
+    [
+        (Section::Views, entries::of_views(context)),
+        (Section::Session, entries::of_commands(context)),
+        (Section::Terms, entries::of_terms(context)),
+    ]
+    .map(|(section, entries)| Members::of(section, entries.into_iter().map(Row::Entry)))
 }

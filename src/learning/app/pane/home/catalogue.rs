@@ -1,17 +1,16 @@
 //! All that home lists, as data for a web page.
 
+use podlab_scenario::Scenario;
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use podlab_scenario::Scenario;
 
 use super::cover::Cover;
 use super::rows::{self, Row, heading_title, row_title};
 use super::{about, paths, review, scenarios, search, totals};
+use crate::button::{Button, WebCommand};
 use crate::context::Context;
 use crate::state::course::{self, Group, Heading, Mark};
-use crate::web::command::{Button, Command};
-use crate::web::is_default;
+use crate::text::is_default;
 
 #[derive(Clone, Debug, PartialEq, Serialize, JsonSchema)]
 pub struct Catalogue {
@@ -63,7 +62,7 @@ struct Entry {
     /// How long it takes, or the results so far.
     note: String,
     mark: Mark,
-    command: Command,
+    command: WebCommand,
     #[serde(skip_serializing_if = "is_default")]
     others: Vec<Button>,
     /// The heading under which an experiment is listed.
@@ -94,7 +93,7 @@ impl Catalogue {
         let paths = paths::paths(list).enumerate().map(|(index, path)| {
             let title = path
                 .map_or(context.text("home-course"), |it| it.title.get(context.language()).into());
-            Button::new(title, Command::Path { index }).main_if(paths::is_shown(list, path))
+            Button::new(title, WebCommand::Path { index }).main_if(paths::is_shown(list, path))
         });
         let groups = course::groups(list, list.path);
         Self {
@@ -126,7 +125,7 @@ impl Next {
                 (lesson?.name(), if is_first { title.to_owned() } else { next })
             }
         };
-        let button = Button::new(label, Command::Play { name: name.to_owned() }).main_if(true);
+        let button = Button::new(label, WebCommand::Play { name: name.to_owned() }).main_if(true);
         Some(Self { button, is_first })
     }
 }
@@ -179,8 +178,9 @@ fn entry(context: &Context<'_>, row: &Row<'_>) -> Option<Entry> {
 
     let button = |text, command| Button::new(context.text(text), command);
     let start_over =
-        is_kept.then(|| button("page-start-over", Command::StartOver { name: name.clone() }));
-    let skip = rows::skip_name(list, row).map(|name| button("page-skip", Command::Card { name }));
+        is_kept.then(|| button("page-start-over", WebCommand::StartOver { name: name.clone() }));
+    let skip =
+        rows::skip_name(list, row).map(|name| button("page-skip", WebCommand::Card { name }));
     let subject = match row {
         Row::Experiment(experiment) => Some(context.text(scenarios::subject_heading(experiment))),
         _ => None,
@@ -191,7 +191,7 @@ fn entry(context: &Context<'_>, row: &Row<'_>) -> Option<Entry> {
         about: about.replace('`', "").replace('\n', " ").trim().to_owned(),
         note,
         mark,
-        command: Command::Play { name: name.clone() },
+        command: WebCommand::Play { name: name.clone() },
         others: start_over.into_iter().chain(skip).collect(),
         name,
     })
@@ -205,7 +205,8 @@ impl Review {
             title: due.card.title.get(context.language()).to_owned(),
             reason: review::reason(context, due),
         });
-        let start = |name| Button::new(context.text("home-review-start"), Command::Card { name });
+        let start =
+            |name| Button::new(context.text("home-review-start"), WebCommand::Card { name });
         Self {
             summary: review::summary(context),
             cards: cards.collect(),

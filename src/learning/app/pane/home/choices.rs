@@ -2,17 +2,11 @@
 
 use super::rows::{self, Row, row_title};
 use super::{scenarios, totals};
+use crate::command::choice::HomeChoice;
 use crate::context::Context;
 use crate::state::course;
 use crate::state::lesson_list::LessonList;
 use crate::state::scenario_folder::FolderListing;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Choice {
-    Lab,
-    Scenarios,
-    Course,
-}
 
 pub struct Card {
     pub title: String,
@@ -22,7 +16,7 @@ pub struct Card {
     pub facts: Vec<String>,
 }
 
-impl Choice {
+impl HomeChoice {
     pub const ALL: [Self; 3] = [Self::Lab, Self::Scenarios, Self::Course];
 
     /// The lab, unless the learner has begun the course.

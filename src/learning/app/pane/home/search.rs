@@ -39,7 +39,7 @@ pub(super) fn found<'l>(context: &Context<'l>, search: &str, others: Vec<Row<'l>
                 let subject = context.text(subject_heading(it));
                 let rest = [subject, summary, failure_titles(context, it)].join(" ");
                 let kind = format!("experiments chaos {}", context.text("home-experiments"));
-                vec![kind, String::new(), title, rest.to_lowercase()]
+                vec![kind.to_lowercase(), String::new(), title, rest.to_lowercase()]
             }
             _ => vec![String::new(), row_title(context, &row).to_lowercase()],
         };

@@ -5,10 +5,10 @@ use podlab_session::{Load, LoadStats, Outcome};
 
 use super::series::{self, Second};
 use crate::context::Context;
-use crate::guidance::secrets;
 use crate::locale::minutes_and_seconds;
 use crate::picture::ink::Ink;
 use crate::picture::phrase::Phrase;
+use crate::secrets;
 
 pub fn counted(context: &Context<'_>, id: &str, count: u64) -> String {
     context.locale.with(id, &[("count", count.into())])

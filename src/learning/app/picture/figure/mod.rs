@@ -19,11 +19,10 @@ mod parts;
 mod requests;
 mod workloads;
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
 use podlab_model::ObjectKey;
 use podlab_picture::Picture;
+use schemars::JsonSchema;
+use serde::Serialize;
 
 use super::look::Look;
 use super::phrase::Phrase;
@@ -55,11 +54,6 @@ struct Sketch<'a> {
     rows: Vec<Row>,
     grids: Vec<Grid>,
     wires: Vec<Wire>,
-}
-
-/// Keeps what is at its default out of the JSON.
-pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 impl Figure {

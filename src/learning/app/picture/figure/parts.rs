@@ -1,17 +1,16 @@
 //! The cards, lines and wires of a figure.
 
-use schemars::JsonSchema;
-use serde::{Serialize, Serializer};
-
 use podlab_model::Kind;
 use podlab_picture::client::Traffic;
 use podlab_picture::echo::Fate;
 use podlab_picture::{Id, Mark};
+use schemars::JsonSchema;
+use serde::{Serialize, Serializer};
 
-use super::is_default;
 use crate::picture::ink::Ink;
 use crate::picture::phrase::Phrase;
 use crate::picture::spot::Spot;
+use crate::text::is_default;
 use crate::topology_item::TopologyItem;
 
 /// Rows that cross the same lanes.

@@ -1,6 +1,6 @@
 //! The judge accepts a true screen, and rejects it once any of its claims is altered.
 
-use podlab_app::lab::saving::Saved;
+use podlab_app::state::lab::Saved;
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_test_macros::slow;

@@ -65,7 +65,7 @@ pub(super) struct Row {
 
 /// Waits for the replays first, as a user who looks at `…` would.
 pub(super) fn read(user: &mut Learner) -> Claims {
-    user.app.ui.active.as_mut().unwrap().with_lab(|lab, session| lab.finish_measuring(session));
+    user.app.active.as_mut().unwrap().with_lab(|lab, session| lab.finish_measuring(session));
     user.scene(|scene| {
         let (status, history) = (Status::of(scene), History::of(scene));
         let all = || status.rows.iter();
@@ -127,6 +127,6 @@ fn rows(scene: &Scene<'_>, history: &History<'_>) -> Vec<Row> {
 
 /// Whether the commands of a repair are still running.
 pub(super) fn is_repairing(user: &Learner) -> bool {
-    let live = &user.app.ui.active.as_ref().unwrap().view().lab.live;
+    let live = &user.app.active.as_ref().unwrap().view().lab.live;
     live.last_repair().is_some_and(|item| item.standing() == Standing::Running)
 }

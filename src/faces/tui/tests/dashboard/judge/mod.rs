@@ -17,13 +17,14 @@ mod witness;
 
 use std::sync::LazyLock;
 
-use podlab_app::lab::saving::Saved;
+use podlab_app::state::lab::Saved;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::{Run, load};
 use podlab_session::Session;
 use podlab_test_macros::slow;
 
 use super::{BOOKSHOP, LAB};
+use crate::tests::learner::lesson_like;
 use player::Player;
 
 const STEPS: usize = 30;
@@ -41,8 +42,19 @@ fn setting(name: &str) -> Option<String> {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "a long run shows each violation at once")]
 fn the_dashboard_agrees_with_the_cluster_in_random_sessions() {
+    judge(&[&LAB, &BOOKSHOP, &DEPOT, &CAMPUS]);
+}
+
+#[slow]
+#[test]
+fn the_status_agrees_with_the_cluster_in_random_sessions_of_a_lesson() {
+    let lessons = ["lab", "sandbox"].map(|name| Session::open(lesson_like(name), 1).unwrap());
+    judge(&lessons.each_ref());
+}
+
+#[expect(clippy::print_stdout, reason = "a long run shows each violation at once")]
+fn judge(applications: &[&Session]) {
     let chosen = setting("PODLAB_JUDGE_SESSIONS");
     let (seeds, steps) = match &chosen {
         Some(seeds) => (seeds.as_str(), STEPS),
@@ -53,7 +65,7 @@ fn the_dashboard_agrees_with_the_cluster_in_random_sessions() {
 
     let mut failed = Vec::new();
     for seed in first.parse::<u64>().unwrap()..=last.parse().unwrap() {
-        let application = [&LAB, &BOOKSHOP, &DEPOT, &CAMPUS][seed as usize % 4];
+        let application = applications[seed as usize % applications.len()];
         let mut player = Player::new(application, seed);
         player.play(steps);
 

@@ -1,11 +1,11 @@
 //! Plays a random session with keys, clicks and typed commands, and judges the screen after each step.
 
-use podlab_app::action::Action;
-use podlab_app::dashboard::{Command, objects};
+use podlab_app::command::Command;
+use podlab_app::dashboard::objects;
 use podlab_app::key::{KeyCode, KeyEvent, KeyModifiers};
-use podlab_app::lab::saving::Saved;
 use podlab_app::outgoing::FileCheck;
-use podlab_app::screen_name::ScreenName;
+use podlab_app::screen_name::{Focus, ScreenName};
+use podlab_app::state::lab::Saved;
 use podlab_app::state::origin::Origin;
 use podlab_app::state::terminals::Terminals;
 use podlab_engine::{Seed, SimDuration, Stream};
@@ -66,6 +66,11 @@ impl Player {
             transcript: Vec::new(),
             violations: Vec::new(),
         };
+        player.user.app.update(Command::Focus(Focus::Cluster));
+        // A lesson counts requests from the first action on, and the witness from the start.
+        if player.is_in_lesson() {
+            player.type_line("kubectl create configmap first");
+        }
         player.wait(2);
         player
     }
@@ -86,10 +91,18 @@ impl Player {
                 return;
             }
         }
+        // In a lesson, `0` leaves what the learner has typed, and a session cannot be saved.
+        if self.is_in_lesson() {
+            return;
+        }
         self.repair_everything();
         if self.violations.is_empty() && !self.cuts.is_empty() {
             self.repeat();
         }
+    }
+
+    fn is_in_lesson(&self) -> bool {
+        !self.user.session().lesson().is_sandbox()
     }
 
     /// A run takes as long as the session, so only one of the cuts is run.
@@ -157,7 +170,7 @@ impl Player {
 
     pub(super) fn click(&mut self, key: &ObjectKey) {
         self.note(&format!("select {key}"));
-        self.user.app.ui.dispatch_to_app(&Action::Dashboard(Command::Select(key.clone())));
+        self.user.app.update(Command::SelectObject(key.clone()));
     }
 
     /// Unlike [`Learner::press`], it draws no frame and tests no fix in the background.
@@ -170,7 +183,7 @@ impl Player {
         }
         self.pass(LOOK_INTERVAL);
         for _ in 0..3 {
-            if self.user.app.ui.stack.front().name() != ScreenName::Dashboard {
+            if !matches!(self.user.app.workspace.front(), ScreenName::Lesson) {
                 self.user.app.on(key_event(KeyCode::Esc));
             }
         }
@@ -182,12 +195,15 @@ impl Player {
             let failure = self.pick(&all);
             // For a failure that does not apply, enter offers to leave for the lab.
             if Plan::new(failure, self.user.session().cluster(), None).is_ok() {
-                return self.press(&format!("/ '{}' enter", failure.name));
+                return self.press(&format!("? x '{}' enter", failure.name));
             }
         }
     }
 
     fn undo(&mut self) {
+        if self.is_in_lesson() && self.user.step_count() <= 1 {
+            return;
+        }
         self.press("ctrl-z");
         self.last = None;
     }
@@ -196,11 +212,11 @@ impl Player {
         // A fix may change any setting of the application.
         let keys = self.start.keys().map(|(key, _)| key.clone());
         self.touched.extend(keys.filter(|key| key.kind != Kind::Node));
-        self.press("9");
+        self.press("? 9");
         // It hides the row of its own commands.
         self.last = None;
         for _ in 0..100_000 {
-            if !self.user.app.ui.active.as_ref().unwrap().view().dashboard.fixes.is_wanted {
+            if !self.user.app.active.as_ref().unwrap().view().dashboard.fixes.is_wanted {
                 return self.pass(LOOK_INTERVAL);
             }
             self.user.app.tick(10_000);
@@ -254,15 +270,7 @@ impl Player {
         self.user.app.on(key_event(KeyCode::Enter));
         for _ in 0..REPAIR_SECONDS_MAX {
             self.pass(LOOK_INTERVAL);
-            if self
-                .user
-                .app
-                .ui
-                .active
-                .as_ref()
-                .unwrap()
-                .terminal()
-                .is_none_or(|it| it.is_at_prompt())
+            if self.user.app.active.as_ref().unwrap().terminal().is_none_or(|it| it.is_at_prompt())
             {
                 break;
             }
@@ -272,7 +280,8 @@ impl Player {
 
     /// Presses `0`, and waits until its commands have ended.
     pub(super) fn repair(&mut self) {
-        let Some(label) = self.claims().repair else { return self.press("0") };
+        let label = self.claims().repair.filter(|_| !self.is_in_lesson());
+        let Some(label) = label else { return self.press("? 0") };
         let before = self.state();
         self.press("0");
         for _ in 0..2 * REPAIR_SECONDS_MAX {
@@ -319,7 +328,7 @@ impl Player {
     }
 
     fn pass(&mut self, span: SimDuration) {
-        let active = self.user.app.ui.active.as_mut().unwrap();
+        let active = self.user.app.active.as_mut().unwrap();
         self.witness.look(active.session.cluster());
         while active.view().lab.is_skipping() {
             active.with_lab(|lab, session| lab.work(session));
@@ -328,7 +337,7 @@ impl Player {
         active.session.pace_mut().resume();
         active.with_lab(|lab, session| lab.run_for(session, span));
         self.witness.look(active.session.cluster());
-        self.user.app.settle();
+        self.user.app.follow_session();
     }
 
     pub(super) fn state(&mut self) -> Settings {
@@ -340,11 +349,11 @@ impl Player {
     }
 
     pub(super) fn saved(&self, what: Saved) -> String {
-        let ui = &self.user.app.ui;
-        let active = ui.active.as_ref().unwrap();
+        let app = &self.user.app;
+        let active = app.active.as_ref().unwrap();
         let origin = Origin::of(active.session.scenario());
         let check = FileCheck::new(&origin, &active.session);
-        let file = what.file(active, &check, "saved.yaml", None, &ui.locale).unwrap().unwrap();
+        let file = what.file(active, &check, "saved.yaml", None, &app.locale).unwrap().unwrap();
         String::from_utf8(file.content().to_vec()).unwrap()
     }
 

@@ -1,0 +1,56 @@
+//! Finds the code that draws a screen.
+
+use podlab_app::screen::open::OpenScreen;
+
+use super::Draw;
+
+pub(crate) fn drawing(screen: &OpenScreen) -> &dyn Draw {
+    match screen {
+        OpenScreen::Home(screen) => &**screen,
+        OpenScreen::HomePage(screen) => &**screen,
+        OpenScreen::Roster(screen) => &**screen,
+        OpenScreen::Lesson(screen) => &**screen,
+        OpenScreen::Topology(screen) => &**screen,
+        OpenScreen::Tasks(screen) => &**screen,
+        OpenScreen::Timeline(screen) => &**screen,
+        OpenScreen::Results(screen) => &**screen,
+        OpenScreen::Prevent(screen) => &**screen,
+        OpenScreen::Source(screen) => &**screen,
+        OpenScreen::About(screen) => &**screen,
+        OpenScreen::Inspector(screen) => &**screen,
+        OpenScreen::Hall(screen) => &**screen,
+        OpenScreen::Rack(screen) => &**screen,
+        OpenScreen::Server(screen) => &**screen,
+        OpenScreen::Table(screen) => &**screen,
+        OpenScreen::Text(screen) => &**screen,
+        OpenScreen::Events(screen) => &**screen,
+        OpenScreen::Trace(screen) => &**screen,
+        OpenScreen::Users(screen) => &**screen,
+        OpenScreen::Flows(screen) => &**screen,
+        OpenScreen::Load(screen) => &**screen,
+        OpenScreen::Usage(screen) => &**screen,
+        OpenScreen::Alerts(screen) => &**screen,
+        OpenScreen::Network(screen) => &**screen,
+        OpenScreen::Dns(screen) => &**screen,
+        OpenScreen::Inspect(screen) => &**screen,
+        OpenScreen::Tree(screen) => &**screen,
+        OpenScreen::Compare(screen) => &**screen,
+        OpenScreen::Why(screen) => &**screen,
+        OpenScreen::Reference(screen) => &**screen,
+        OpenScreen::Challenge(screen) => &**screen,
+        OpenScreen::Sheet(screen) => &**screen,
+        OpenScreen::Help(screen) => &**screen,
+        OpenScreen::Failures(screen) => &**screen,
+        OpenScreen::Fault(screen) => &**screen,
+        OpenScreen::Menu(screen) => &**screen,
+        OpenScreen::Confirm(screen) => &**screen,
+        OpenScreen::Consent(screen) => &**screen,
+        OpenScreen::Namespaces(screen) => &**screen,
+        OpenScreen::Filter(screen) => &**screen,
+        OpenScreen::Editor(screen) => &**screen,
+        OpenScreen::Message(screen) => &**screen,
+        OpenScreen::Answers(screen) => &**screen,
+        OpenScreen::Votes(screen) => &**screen,
+        OpenScreen::Ranking(screen) => &**screen,
+    }
+}
