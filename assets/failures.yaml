@@ -205,7 +205,8 @@
   run: ["fault KillContainer ${namespace}/${pod} ${container}"]
   protections:
   - &readiness {title: *probe-title, say: *probe-say, run: [*probe]}
-  - title:
+  - &more-replicas
+    title:
       en: ${twoMore} replicas
       zh-Hant: ${twoMore} 個副本
       zh-Hans: ${twoMore} 个副本
@@ -271,6 +272,17 @@
       zh-Hans: 30 秒后把上限调成 ${enoughMemory}
     after: 30s
     run: [&enough-memory {container: {resources: {limits: {memory: "${enoughMemory}"}}}}]
+  instead:
+  - needs: [limited-placeholder]
+    say:
+      en: A process in Pod ${pod} takes more and more memory, until the container exceeds its limit of ${memoryLimit}.
+      zh-Hant: Pod ${pod} 裡的一個行程不斷占用記憶體，直到容器超過 ${memoryLimit} 的上限。
+      zh-Hans: Pod ${pod} 里的一个进程不断占用内存，直到容器超过 ${memoryLimit} 的上限。
+    run: ["kubectl exec ${pod} -c ${container} -- tail /dev/zero || true"]
+    undo: []
+    protections:
+    - *readiness
+    - *more-replicas
   lesson: oom
 
 - name: image-pull
@@ -469,6 +481,27 @@
       zh-Hans: 30 秒后补回 Secret
     after: 30s
     run: [*secret]
+  instead:
+  - needs: [secret]
+    say:
+      en: podlab deletes the Secret ${secret}, which ${name} reads, and ten seconds later a Pod.
+      zh-Hant: podlab 刪除 ${name} 讀取的 Secret ${secret}，十秒後再刪除一個 Pod。
+      zh-Hans: podlab 删除 ${name} 读取的 Secret ${secret}，十秒后再删除一个 Pod。
+    prepare: []
+    run:
+    - kubectl get secret ${secret} -o yaml > /tmp/${namespace}-${secret}.yaml
+    - kubectl delete secret ${secret}
+    - sleep 10
+    - kubectl delete pod ${pod} --wait=false
+    undo: &restore-secret ["kubectl create -f /tmp/${namespace}-${secret}.yaml"]
+    protections:
+    - *replicas
+    - title:
+        en: restoring the Secret after 30s
+        zh-Hant: 30 秒後還原 Secret
+        zh-Hans: 30 秒后恢复 Secret
+      after: 30s
+      run: *restore-secret
   lesson: config
 
 - name: forbidden
@@ -1186,6 +1219,12 @@
   undo: ["fault Reconnect ${master}"]
   cost: api
   protections: [*five-masters]
+  instead:
+  - needs: [follower]
+    title:
+      en: An etcd follower is cut off
+      zh-Hant: etcd 的一個 follower 斷線
+      zh-Hans: etcd 的一个 follower 断网
   lesson: quorum
 
 - name: api-server-down

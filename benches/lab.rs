@@ -35,8 +35,8 @@ fn account_with_three_protections(bencher: Bencher<'_, '_>, name: &str) {
         let plan = Arc::new(Plan::new(failure, &cluster, None).expect("the lab has all it needs"));
         let recipe = Recipe::of_plan(run.scenario(), Arc::clone(&plan), None);
         let trial = recipe.start(&cluster, SimDuration::ZERO).expect("it has a Pod").finish();
-        let outcome = trial.programme.only_account().expect("it can be caused").outcome.clone();
-        Comparison::new(Arc::clone(run.scenario()), &cluster, plan, outcome).finish()
+        let account = trial.programme.only_account().expect("it can be caused");
+        Comparison::new(Arc::clone(run.scenario()), &cluster, plan, account).finish()
     });
 }
 

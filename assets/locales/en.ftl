@@ -363,6 +363,7 @@ picture-loss-reset = reset
 picture-loss-timeout = no answer
 picture-loss-denied = blocked
 picture-loss-untrusted = untrusted
+picture-loss-assumed = assumed call
 picture-lookups = DNS lookups
 picture-dns-name = name not found in DNS
 picture-dns-silent = DNS does not answer
@@ -1582,6 +1583,9 @@ lab-need-shell = an image that has a shell
 lab-need-port = a container that listens on a port
 lab-need-memory = a container that uses at least 12Mi of memory
 lab-need-no-memory-setting = a container without a memory request or limit
+lab-need-follower = a master that does not run etcd's leader
+lab-need-secret = a container that reads a variable from a Secret
+lab-need-limited-placeholder = a placeholder with a memory limit
 lab-need-no-cpu-cap = a namespace without a CPU quota or maximum
 lab-need-service = a Service that selects a ready Pod
 lab-need-cluster-ip = a Service that has a cluster IP
@@ -1684,7 +1688,8 @@ lab-note-impossible = does not work here: { $error }
 lab-end-harmless = No impact was measured, so there is nothing to compare.
 lab-end-best = Best result: { $titles }.
 lab-end-no-winner = No row is best in every column.
-lab-end-not-alone = A fix may help only if those workloads get it too.
+lab-end-blocked = The Pod of { $name } stays Terminating until its node is back or out of service.
+lab-title-untrue = { $title } (did not happen)
 lab-end-cannot-tell = For the same reason, podlab compares no fixes.
 lab-end-demonstration = podlab recommends no fix for what it added itself.
 lab-end-nothing-helps = No fix clearly improves "{ $measure }".
@@ -1695,6 +1700,76 @@ lab-all-sigterm = a deleted Pod
 lab-all-drain = a drain
 lab-all-node-down = a dead node
 lab-all-survives = survives
+path-no-such-call = podlab assumes no call from { $name } to { $service }.
+own-notice = podlab { $clauses }.
+own-calls = { $count ->
+        [one] assumes 1 call
+       *[other] assumes { $count } calls
+    }
+own-placeholders = { $count ->
+        [one] runs 1 image as a placeholder
+       *[other] runs { $count } images as placeholders
+    }
+own-skipped = left out { $names }
+own-added = added { $names }
+file-fix-in-lab = Changed { $file } in the lab's home folder, and applied it.
+file-fix-written = Changed { $file }.
+file-fix-changed = { $file } has changed since podlab read it, so it was left as it is.
+file-fix-built = This object comes from { $source }, so make this change there:
+file-fix-only-own = This works only for your own manifests: podlab lab PATH.
+file-fix-none = podlab has no tested change to your files.
+file-fix-decline = cancel
+file-fix-accept = change the file
+file-fix-show = show the fix
+file-fix-offer = fix { $place }
+file-fix-title = Fix, tested in a copy
+key-fix-file = fix my file
+path-now-on = { $name } calls { $service } again.
+path-now-off = { $name } no longer calls { $service }.
+path-confirm = Switching a call starts the lab again, and its history is lost. Continue?
+path-switch-on = Enter switches this call on, and starts the lab again.
+path-switch-off = Enter switches this call off, and starts the lab again.
+path-written = set in the scenario
+path-off = switched off ({ $setting })
+path-assumed-fails = assumed from { $setting }, and fails
+path-assumed = assumed from { $setting }
+path-not-reached = not reached
+path-stops = requests stop here
+path-ready = ready Pods: { $count }
+path-endpoints = ready endpoints: { $count }
+path-matches = the path matches
+path-none = No client sends requests to this application.
+key-switch-call = switch a call, or ask why
+inspector-path = path
+view-path = Request path
+survival-with-fix = Best fix: { $fix }.
+survival-with-cause = Cause: { $cause }.
+survival-row = { $workload }, { $failure }: { $result }.
+survival-repair-first = Repair the present failure first.
+survival-nothing = There is no Deployment, StatefulSet or DaemonSet to test.
+survival-score = { $harmful } of { $all } failures did harm. Each was tested in a copy of the cluster.
+survival-fixes = Testing fixes: { $count } to go
+survival-progress = Testing in copies of the cluster: { $done } of { $all }
+survival-no-fix = none helps
+survival-fix = Best fix
+survival-cause = Cause
+survival-down = Down
+survival-failed = Failed
+survival-failure = Failure
+key-survive = test all workloads
+view-survival = Does it survive?
+weakness-exit = exits on SIGTERM at once
+weakness-no-probe = no readiness probe
+weakness-dead-endpoint = dead Pod stays listed
+weakness-one-node = all Pods on one node
+weakness-one-replica = one replica
+weakness-signal = ignores SIGTERM
+weakness-hook = preStop hook fails
+weakness-no-node = no other node fits
+weakness-terminating = Pod stays Terminating
+weakness-budget = a PDB blocks it
+weakness-data = data is in the Pod
+lab-all-if-assumed = only callers fail
 lab-all-stays-ready = stays ready
 lab-all-lost = { $lost } failed
 lab-all-down = { $time } down
@@ -1750,6 +1825,10 @@ key-lab-cause = break it
 key-lab-repair = repair it
 lab-earlier = Already broken: { $finding }
 lab-lost-anyway = Failed requests with another cause in the same period: { $lost }.
+lab-lost-none-for-certain = None of { $sent } requests failed on its way to the application.
+lab-needs-calls = the placeholders need their assumed calls for each request
+lab-needs-call = { $name } needs { $service } for each request
+lab-lost-if-assumed = If { $calls }, { $lost } more fail.
 lab-no-further-harm = It had no further impact.
 
 # Scenarios
@@ -2016,10 +2095,10 @@ experiment-warning-unreached = no request reaches { $name }, so breaking it coul
 experiment-warning-late-quota = ResourceQuota { $name } is listed after Pods that it would have refused. A quota does not remove existing Pods, so list it first to apply it to them.
 experiment-warning-unfixed = The solution reaches its goal, but requests still fail at the end. Make the goal check what a fix must change.
 experiment-warning-outdated-call = { $detail } of { $name } changed at { $clock }, but its placeholder still calls the original address.
-experiment-warning-unanswered-call = the call from { $name } to { $detail } failed from the start, so it is left out of the requests.
+experiment-warning-unanswered-call = the call from { $name } to { $detail } failed from the start.
 experiment-why-nothing-changed = its commands changed nothing, because the objects were already in that state.
 experiment-why-still-waiting = the run ended while Kubernetes was still waiting to react. Increase `duration`, or remove it.
-experiment-why-dropped-call = a call between two workloads fails from the start, so the requests leave it out. Correct its address, or list the calls that matter under `workloads`.
+experiment-why-dropped-call = a call between two workloads fails from the start. Correct its address, or list the calls that matter under `workloads`.
 experiment-why-unknown = podlab cannot tell how the real program would behave. Describe its image under `images`.
 experiment-why-proves-nothing = the check could not have failed.
 experiment-check-proves-nothing = The check at { $clock } proves nothing.
@@ -2064,6 +2143,10 @@ mishaps-not-ready = { $count ->
     [one] 1 workload did not become ready.
    *[other] { $count } workloads did not become ready.
 }
+mishaps-rejected = { $count ->
+        [one] One object was rejected.
+       *[other] { $count } objects were rejected.
+    }
 experiment-strict-failed = The run failed, because --strict treats warnings as failures.
 experiment-why-never-ready = a workload has had no ready Pod since the start.
 experiment-why-never-complete = a workload has been missing some Pods since the start.
@@ -2079,8 +2162,10 @@ experiment-ran-until = It runs until { $clock }.
 assumed = Assumed
 assumed-ingress = { $first } They go through ingress/{ $ingress } to service/{ $service }.
 assumed-calls = { $name } calls { $services } for each request.
+assumed-local-disks = A PVC without a class gets a directory on one node, as in kind.
+assumed-connections = Each call opens a new connection. A real connection pool keeps its open ones when a Service loses its endpoints.
+assumed-skipped = { $name } does not call { $services }, since that is switched off.
 assumed-no-calls = The placeholders call no other Service.
-assumed-unanswered = { $name } runs without { $services }, which did not respond even at the start.
 assumed-stand-ins = { $count ->
     [one] { $names } is a placeholder for { $images }, and listens after { $time }.
     *[other] These placeholders start listening after { $time }: { $names }.
@@ -2090,7 +2175,7 @@ assumed-masters = The cluster has three masters, which this failure needs.
 assumed-by-result = This result assumes: { $clauses }.
 assumed-start = a new container of { $names } listens after { $time }
 assumed-exit = { $name } exits at once on SIGTERM
-assumed-call = { $name } needs { $service } for every request
+assumed-call = { $name } needs { $service } for every request, over a new connection
 assumed-data = { $name } stores data that exists nowhere else
 assumed-cache = placeholders cache DNS answers
 assumed-no-handler = podlab does not run the script of { $name }, and assumed that it has no SIGTERM handler. To declare one, describe the program under `images`, with `signals`.
@@ -2198,6 +2283,28 @@ manifests-experiments = Only the manifests were applied. To run one of these sce
 manifests-redacted = Values that may be private were replaced with placeholders. `podlab play { $file }` uses the file as it is.
 problem-root = Source: { $root }
 problem-fix = Fix: { $fix }
+doubt-surroundings = Your cluster may behave differently.
+doubt-internet = podlab has no internet access.
+doubt-blank = { $value } has to be filled in first.
+doubt-operator = It needs { $need }, which an operator would create for { $maker }.
+doubt-call = podlab assumes this call because { $setting } names { $address }.
+doubt-guess = This is a guess: { $about ->
+        [existence] podlab does not query registries, so { $image } may exist
+        [memory] podlab only estimates the memory that { $image } needs
+        [start-time] podlab only estimates how long { $image } takes to start
+        [ports] podlab does not know all the ports that { $image } listens on
+        [files] podlab does not know all the files that { $image } contains or creates
+        [program] podlab does not run the real program in { $image }
+       *[answers] the real servers that it calls may respond differently
+    }.
+problem-severity = { $severity ->
+        [error] error
+       *[warning] warning
+    }
+problem-call = { $name } cannot reach { $service }.
+problem-lost-value = { $file } has a key twice.
+problem-lost-object = { $file } lacks a line "---".
+problem-rejected = { $name } was rejected.
 
 # Handouts
 handout-for-learners = Handout

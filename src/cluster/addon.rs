@@ -58,6 +58,9 @@ pub enum Addon {
     Traefik,
     /// The StorageClass `standard`, which gives a disk to every claim that names no class.
     DefaultStorageClass,
+    /// Rancher's local-path-provisioner, as in kind and k3s, with the StorageClass `local-path`. A
+    /// volume is a directory on the node of its first Pod.
+    LocalPath,
     /// The CSI driver for persistent disks of Google Compute Engine, with the StorageClass
     /// `standard-rwo`. It also serves `gcePersistentDisk` volumes.
     GcePdCsi,
@@ -70,7 +73,7 @@ pub enum Addon {
 }
 
 impl Addon {
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 19] = [
         Self::MetricsServer,
         Self::Heapster,
         Self::HeapsterStandalone,
@@ -86,6 +89,7 @@ impl Addon {
         Self::NodeLocalDns,
         Self::KubeProxy,
         Self::DefaultStorageClass,
+        Self::LocalPath,
         Self::GcePdCsi,
         Self::AwsEbsCsi,
         Self::VolumeSnapshots,
@@ -113,6 +117,7 @@ impl Addon {
             Self::DefaultStorageClass => {
                 include_str!("../../assets/addons/default-storage-class.yaml")
             }
+            Self::LocalPath => LOCAL_PATH,
             Self::GcePdCsi => include_str!("../../assets/addons/gce-pd-csi.yaml"),
             Self::AwsEbsCsi => include_str!("../../assets/addons/aws-ebs-csi.yaml"),
             Self::VolumeSnapshots => include_str!("../../assets/addons/volume-snapshots.yaml"),

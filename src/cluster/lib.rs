@@ -68,7 +68,7 @@ pub use input::{ForwardedRequest, Input};
 pub use internet::Download;
 pub use limits::ExceededLimit;
 pub use networking::dns::NameServerState;
-pub use networking::entrances::{Entrance, entrance_of, open_entrance};
+pub use networking::entrances::{entrance_of, open_entrance};
 pub use networking::fabric::MachineNetwork;
 pub use networking::flannel::FlannelProblem;
 pub use networking::request_log::EndedRequest;

@@ -21,6 +21,7 @@ use podlab_app::update::review;
 use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_engine::SimDuration;
+use podlab_import::as_written::{self, Machines, Way, Ways};
 use podlab_page::Occasion;
 use podlab_page::THEME;
 use podlab_scenario::course::{self, Course, CourseFolder};
@@ -183,6 +184,16 @@ impl Runtime {
             }
             Request::Reply(reply) => self.page.0.borrow_mut().replies.push_back(reply),
             Request::Open { name, at } => self.open(&name, at)?,
+            Request::OpenFile { file, text } if as_written::is_for_kubectl(text.as_bytes()) => {
+                let name =
+                    if file.ends_with(".yaml") || file.ends_with(".yml") || file.ends_with(".json")
+                    {
+                        &file
+                    } else {
+                        "manifests.yaml"
+                    };
+                self.open_in_lab(&Ways::of_file(name, text.into_bytes()).all[0], name)?;
+            }
             Request::OpenFile { file, text } => {
                 let scenario = load(&file, &text).map_err(|error| error.to_string())?;
                 self.app.play(Arc::new(scenario))?;
@@ -229,7 +240,7 @@ impl Runtime {
         match outgoing::attempt_text(session, consent) {
             Ok(text) if is_for_link => {
                 let lessons = self.app.lesson_list();
-                response.exported = Some(link::shortened(text, session.scenario(), lessons));
+                response.exported = Some(link::shortened(&text, session.scenario(), lessons));
             }
             Ok(text) => response.exported = Some(text),
             Err(disclosure) => {
@@ -290,9 +301,16 @@ impl Runtime {
         let lessons = folder::lessons(&folder).map_err(|error| error.to_string())?;
         match &lessons[..] {
             [] if self.app.session().is_some() => self.add_files(&folder, name),
-            [] => Err(format!(
-                "{name}: there is no lesson in it, and no Killercoda scenario on Kubernetes"
-            )),
+            [] => {
+                let manifests = as_written::read(&folder, "").map_err(|error| error.to_string())?;
+                let ways = Ways::find(&manifests, "")?;
+                let nothing = || {
+                    format!(
+                        "{name}: there is no lesson in it, no manifest, and no Killercoda scenario on Kubernetes"
+                    )
+                };
+                self.open_in_lab(ways.all.first().ok_or_else(nothing)?, name)
+            }
             [only] => self.app.play(only.clone()?),
             _ => {
                 self.app.go_home();
@@ -300,6 +318,14 @@ impl Runtime {
                 Ok(())
             }
         }
+    }
+
+    fn open_in_lab(&mut self, way: &Way, title: &str) -> Result<(), String> {
+        let scenario =
+            way.scenario(Machines::Lab, "my-lab", title, "").map_err(|error| error.to_string())?;
+        self.app.app.open(Arc::new(scenario)).map_err(|error| error.to_string())?;
+        self.app.app.follow_session();
+        Ok(())
     }
 
     /// `target` is their folder in the home folder, and may be empty.

@@ -187,3 +187,39 @@ test("the first chapter has no actions, and a later lesson has those of the lab"
     await inMenu(page, "power off").click();
     await status(page, "node-3 is off");
   }));
+
+const OWN_MANIFESTS = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: blog}
+spec:
+  selector: {matchLabels: {app: blog}}
+  template:
+    metadata: {labels: {app: blog}}
+    spec: {containers: [{name: blog, image: "nginx:1.27"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: blog}
+spec: {selector: {app: blog}, ports: [{port: 80, targetPort: 8080}]}
+`;
+
+test("pasted or dropped manifests open in the lab, with their problem and its line", () =>
+  visit(LAPTOP, async ({ page, url, sees, drop, picture }) => {
+    const paste = () =>
+      page.evaluate((text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", text);
+        dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+      }, OWN_MANIFESTS);
+
+    for (const [file, open] of [["pasted.yaml", paste], ["blog.yaml", () => drop("blog.yaml", OWN_MANIFESTS)]]) {
+      await page.goto("about:blank");
+      await page.goto(url);
+      await sees("Scenarios");
+      await open();
+      await status(page, /8080/);
+      await status(page, `${file}:13`);
+    }
+    await picture("own-manifests");
+    await assertAccessible(page);
+  }));

@@ -369,6 +369,16 @@ test("home offers the lab, the scenarios and the course without scrolling, and t
     await page.getByRole("heading", { level: 1, name: "Empty sandbox" }).waitFor();
   }));
 
+/** Plays a narrated scenario until `goal` appears. It picks the first answers, and runs the solutions. */
+async function playUntil(page, goal) {
+  const names = [/^1\b/, /skip to what happens next|run this step|next step|show the results|the solution/i];
+  for (let turn = 0; turn < 200 && !(await goal.isVisible()); turn += 1) {
+    // A button may go away between two frames.
+    for (const name of names) await page.locator("#page").getByRole("button", { name, disabled: false }).first().click({ timeout: 300 }).catch(() => {});
+  }
+  await goal.waitFor();
+}
+
 test("a scenario reveals its steps one by one, and the Timeline has the result of an earlier one", () =>
   visit({ viewport: { width: 1280, height: 720 } }, async ({ page, url, sees, click, picture }) => {
     await page.goto(`${url}#broken-service`);
@@ -377,8 +387,8 @@ test("a scenario reveals its steps one by one, and the Timeline has the result o
     await picture("programme-start");
 
     const second = page.locator(".lab-row:is(.begun, .ended)", { hasText: "web: wrong port" });
-    while (!(await second.isVisible())) await click(/skip to what happens next|run this step/);
-    await sees("the Service's targetPort is 9999");
+    await playUntil(page, second);
+    await sees("Requests to Service web go to a closed port");
     await picture("programme");
 
     await click(/^Timeline$/);
@@ -398,8 +408,7 @@ test("an experiment is opened from home, changed, run again, saved and passed on
     await click("Scenarios");
     await page.getByRole("link", { name: "Three ways to get SIGTERM" }).click();
     await page.locator(".lab").first().waitFor();
-    const steps = page.getByRole("button", { name: /skip to what happens next|run this step|show the results/i }).first();
-    for (let turn = 0; turn < 200 && !(await page.locator(".offers").isVisible()); turn += 1) await steps.click({ timeout: 500 }).catch(() => {});
+    await playUntil(page, page.locator(".offers"));
     await page.locator(".results th", { hasText: "2s of grace for packer" }).waitFor();
     await page.getByRole("button", { name: /^Lesson: / }).waitFor();
     await assertAccessible(page);

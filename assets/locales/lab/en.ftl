@@ -104,7 +104,8 @@ lab-data-left-on-node = left { lab-its } data on { $node }, because the hostPath
 
 lab-probe-failed = { lab-has } failed the { $probe } probe too often, so the kubelet stops the container (`failureThreshold`).
 lab-pre-stop = run{ lab-s } the preStop hook before any signal is sent.
-lab-hook-failed = fail{ lab-s } the preStop hook (FailedPreStopHook), and the kubelet continues without it.
+lab-hook-failed = fail{ lab-s } the preStop hook (FailedPreStopHook: { $error }), and the kubelet continues without it.
+lab-hook-variable = { lab-has } `$({ $variable })` in the hook, where Kubernetes does not expand it.
 lab-hook-lacks-shell = { lab-has } no shell and no `sleep` in the image. The hook's `sleep` action needs neither.
 lab-hook-cut-short = { lab-has } used up the grace period of { $seconds }s in the hook, and the kubelet stops waiting for it.
 lab-signalled = get{ lab-s } { lab-stop-signal }{ lab-in }.

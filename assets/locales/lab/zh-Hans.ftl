@@ -80,7 +80,8 @@ lab-data-left-on-node = 的数据留在 { $node } 上，因为 hostPath { $path 
 
 lab-probe-failed = 的 { $probe } 探针失败太多次，所以 kubelet 停止容器（`failureThreshold`）。
 lab-pre-stop = 在收到任何信号之前先执行 preStop hook。
-lab-hook-failed = 的 preStop hook 失败了（FailedPreStopHook），kubelet 不再等它。
+lab-hook-failed = 的 preStop 钩子失败（FailedPreStopHook：{ $error }），kubelet 不再等它。
+lab-hook-variable = 的钩子里有 `$({ $variable })`，Kubernetes 不会在那里展开它。
 lab-hook-lacks-shell = 的镜像没有 shell，也没有 `sleep`。使用 `sleep` 动作的 hook 两者都不需要。
 lab-hook-cut-short = 的 hook 用完了 { $seconds } 秒的宽限期，kubelet 不再等它。
 lab-signalled = { lab-in }收到 { lab-stop-signal }。

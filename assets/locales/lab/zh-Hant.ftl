@@ -80,7 +80,8 @@ lab-data-left-on-node = 的資料留在 { $node } 上，因為 hostPath { $path 
 
 lab-probe-failed = 的 { $probe } 探測失敗太多次，所以 kubelet 停止容器（`failureThreshold`）。
 lab-pre-stop = 在收到任何訊號之前先執行 preStop hook。
-lab-hook-failed = 的 preStop hook 失敗了（FailedPreStopHook），kubelet 不再等它。
+lab-hook-failed = 的 preStop 失敗（FailedPreStopHook：{ $error }），kubelet 不再等它。
+lab-hook-variable = 的 preStop 裡有 `$({ $variable })`，Kubernetes 不會在那裡展開它。
 lab-hook-lacks-shell = 的映像檔沒有 shell，也沒有 `sleep`。使用 `sleep` 動作的 hook 兩者都不需要。
 lab-hook-cut-short = 的 hook 用完了 { $seconds } 秒的寬限期，kubelet 不再等它。
 lab-signalled = { lab-in }收到 { lab-stop-signal }。

@@ -35,7 +35,8 @@ status-requests-slow = requests to { $targets } are slow
 status-last-error = The last error was: { $error }
 status-latency = They take up to { $millis }ms
 status-call = { $callers } cannot reach { $name }
-status-unresolved = { $name } cannot resolve { $host } ({ $setting })
+status-requests-may-fail = requests to { $targets } may fail
+status-also = The same cause affects { $names }
 status-unreachable = { $count ->
     [one] { $names } has no reachable Pod
     *[other] { $names } have no reachable Pod
@@ -169,6 +170,7 @@ status-master-joins = { $name } is rejoining the control plane
 history-title = History
 history-failed = failed
 history-total = { $lost } of { $sent } requests failed in total
+history-total-with-rest = { $lost } of { $sent } failed in total, { $rest } outside these rows
 history-total-short = total { $lost } failed
 history-line = { $label } { $title } ({ $brief })
 history-state-and-figure = { $state }, { $figure } failed

@@ -61,6 +61,22 @@ pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
     }
 }
 
+/// A text in the encoding of a file that [`decode`] has read, with the same byte order mark.
+#[must_use]
+pub fn encode_like(text: &str, original: &[u8]) -> Vec<u8> {
+    let (mark, units) = match original {
+        [0xFF, 0xFE, ..] => {
+            (&original[..2], Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)))
+        }
+        [0xFE, 0xFF, ..] => {
+            (&original[..2], Vec::from_iter(text.encode_utf16().flat_map(u16::to_be_bytes)))
+        }
+        [0xEF, 0xBB, 0xBF, ..] => (&original[..3], text.as_bytes().to_vec()),
+        _ => (&[][..], text.as_bytes().to_vec()),
+    };
+    [mark, &units].concat()
+}
+
 /// Like [`decode`], with U+FFFD for what is not text. For files that are only searched.
 #[must_use]
 pub fn decode_lossy(bytes: &[u8]) -> Cow<'_, str> {

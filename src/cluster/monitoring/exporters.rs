@@ -173,7 +173,7 @@ fn bucket(service: &str, bound: &str) -> Labels {
 fn code(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Ok => "200",
-        Outcome::Wrong => "500",
+        Outcome::Wrong | Outcome::AssumedCall => "500",
         Outcome::Refused | Outcome::Reset | Outcome::NoName | Outcome::Untrusted => "502",
         Outcome::TimedOut | Outcome::Denied => "504",
     }

@@ -16,25 +16,18 @@ use crate::state::Cluster;
 /// Only this address is let in like that. Source: RFC 5737, a block for documentation.
 pub(crate) const VISITOR_IP: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 8));
 
-#[derive(Clone, Debug)]
-pub struct Entrance {
-    pub service: ObjectKey,
-    /// Set if the Service is that of the controller of this Ingress.
-    pub ingress: Option<ObjectKey>,
-}
-
-/// From now on, the loads that call this host from outside take the entrance.
-pub fn open_entrance(cluster: &mut Cluster, host: &Arc<str>, entrance: Entrance) {
-    cluster.networking.entrances.insert(Arc::clone(host), entrance);
+/// From now on, the loads that call this host from outside go to this Service.
+pub fn open_entrance(cluster: &mut Cluster, host: &Arc<str>, service: ObjectKey) {
+    cluster.networking.entrances.insert(Arc::clone(host), service);
 }
 
 #[must_use]
-pub fn entrance_of<'c>(cluster: &'c Cluster, load: &LoadSpec) -> Option<&'c Entrance> {
+pub fn entrance_of<'c>(cluster: &'c Cluster, load: &LoadSpec) -> Option<&'c ObjectKey> {
     cluster.networking.entrance_of(load)
 }
 
 impl Networking {
-    pub(crate) fn entrance_of(&self, load: &LoadSpec) -> Option<&Entrance> {
+    pub(crate) fn entrance_of(&self, load: &LoadSpec) -> Option<&ObjectKey> {
         if load.stand != LoadSource::Outside {
             return None;
         }
@@ -44,7 +37,7 @@ impl Networking {
     /// `None` if its Service is gone, or is headless and has no ready Pod. The requests for a headless
     /// one go to its Pods in turn.
     pub(crate) fn address_of_entrance(&self, host: &str, request: u64) -> Option<IpAddr> {
-        let key = &self.entrances.get(host)?.service;
+        let key = self.entrances.get(host)?;
         let version = self.services.table().newest(&(key.namespace.clone(), key.name.clone()))?;
         let service = version.service.as_deref()?;
         let spec = service.spec.as_ref()?;

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_engine::{CauseId, SimTime};
 use podlab_machine::DnsConfig;
 use podlab_machine::cri::{Certificate, DnsOutcome, HttpRequest, OutgoingResult};
+use podlab_machine::runtime::stand_in::is_due_to_assumed_call;
 use podlab_network::load::{Connection, NextAction};
 use podlab_network::{Load, LoadSource, LoadSpec, Outcome};
 
@@ -164,7 +165,9 @@ impl LoadClients {
             load.close(number);
         }
 
-        let is_trusted = !load.spec.is_secure || is_tls_valid(&load.spec.host, result, now);
+        // A real certificate often comes from cert-manager, and the Ingress has its own diagnosis.
+        let is_checked = load.spec.is_secure && load.spec.route.is_none();
+        let is_trusted = !is_checked || is_tls_valid(&load.spec.host, result, now);
         let outcome = if is_trusted { outcome_of(result) } else { Outcome::Untrusted };
         self.end_attempt(index, number, traffic, |load| load.finish(number, outcome, now));
     }
@@ -301,6 +304,7 @@ fn closes_connection(result: &OutgoingResult) -> bool {
 fn outcome_of(result: &OutgoingResult) -> Outcome {
     match result {
         OutgoingResult::Http(response) if response.status < 400 => Outcome::Ok,
+        OutgoingResult::Http(response) if is_due_to_assumed_call(response) => Outcome::AssumedCall,
         OutgoingResult::Http(_) => Outcome::Wrong,
         OutgoingResult::Connected | OutgoingResult::Echo { .. } => Outcome::Ok,
         OutgoingResult::Dns(_) => Outcome::NoName,

@@ -54,7 +54,7 @@ pub(crate) struct Networking {
     flannel: FlannelProblems,
     pub(crate) requests: RequestLog,
     /// By host name.
-    entrances: SortedMap<Arc<str>, entrances::Entrance>,
+    entrances: SortedMap<Arc<str>, podlab_model::ObjectKey>,
 
     /// Decides endpoint choices and packet loss.
     random: Stream,

@@ -34,7 +34,7 @@ pub use balancer::{
 };
 pub use dns::{CoreDns, ExternalDns, Kubernetes, NameServers, Query, QueryResult, Reply};
 pub use endpoint::Endpoint;
-pub use load::{Load, LoadSource, LoadSpec, LoadStats, Outcome};
+pub use load::{Load, LoadRoute, LoadSource, LoadSpec, LoadStats, Outcome};
 pub use metallb::MetalLb;
 pub use network::{CLUSTER_DNS, CLUSTER_DOMAIN, Network};
 pub use plugin::{ETHERNET_MTU, Plugin};

@@ -35,3 +35,5 @@ pub use driver::Driver;
 pub use process::ControllerProcess;
 pub use volume_spec::VolumeSpec;
 pub use with_accounts::WithAccounts;
+
+pub use local_path::PROVISIONER as LOCAL_PATH_PROVISIONER;

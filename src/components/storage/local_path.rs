@@ -21,7 +21,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, well_known};
 use crate::sidecar::provisioner::{class_of, is_bound, label_affinity, needs_volume};
 use crate::volume_spec::VolumeSpec;
 
-const PROVISIONER: &str = "rancher.io/local-path";
+pub const PROVISIONER: &str = "rancher.io/local-path";
 const FOLDER: &str = "/opt/local-path-provisioner";
 const SELECTED_NODE: &str = "local.path.provisioner/selected-node";
 

@@ -5,15 +5,19 @@ use std::sync::Arc;
 
 use podlab_app::locale::Locale;
 use podlab_app::why::{Answer, Reader, command_for};
-use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
-use podlab_explain::diagnosis::{self, Culprit, Diagnosis, Health, Slip, Subject};
+use podlab_cluster::Cluster;
+use podlab_engine::{SimDuration, SimTime, SortedSet};
+use podlab_explain::diagnosis::{self, Diagnosis, Health, Slip, Subject};
 use podlab_import::as_written::{
-    Need, Preparation, Sandbox, Source, WAIT_MAX, Way, execute, is_custom_kind,
+    Disks, Preparation, Sandbox, Source, WAIT_MAX, Way, execute, is_custom_kind,
 };
+use podlab_lab::problems::{self, Evidence};
 use podlab_machine::image::Reference;
 use podlab_model::core::{Container, Event};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use podlab_scenario::assumptions::{self, visitors};
 use podlab_scenario::own_files::Files;
+use podlab_scenario::own_manifests::OwnManifests;
 use podlab_scenario::secrets::SecretValues;
 use podlab_scenario::{Run, Scenario};
 
@@ -22,7 +26,6 @@ use super::failure::Failure;
 /// The time for pulling images and starting containers. What the probes need comes on top.
 const START_TIME: SimDuration = SimDuration::from_secs(60);
 const LOOK_INTERVAL: SimDuration = SimDuration::from_secs(15);
-const PROBLEMS_MAX: usize = 100;
 /// kubectl's words for a kind that the API server does not have.
 pub(super) const NO_SUCH_KIND: &str = "no matches for kind ";
 
@@ -39,6 +42,7 @@ pub(super) struct AppliedFolder<'w> {
     /// The cluster's own objects, from before anything was applied.
     own: SortedSet<ObjectKey>,
     pub(super) began_at: SimTime,
+    disks: Disks,
 }
 
 #[derive(Clone)]
@@ -91,8 +95,19 @@ impl<'w> AppliedFolder<'w> {
         seed: u64,
         doubted: &[String],
     ) -> Result<Self, Failure> {
+        Self::apply_on(way, seed, doubted, None)
+    }
+
+    /// Without `disks`, the manifests decide.
+    pub(super) fn apply_on(
+        way: &'w Way,
+        seed: u64,
+        doubted: &[String],
+        disks: Option<Disks>,
+    ) -> Result<Self, Failure> {
         let objects = Vec::from_iter(way.objects().cloned());
-        let mut run = Sandbox { files: &way.files(), objects: &objects, doubted }
+        let disks = disks.unwrap_or_else(|| Disks::for_objects(&objects));
+        let mut run = Sandbox { files: &way.files(), objects: &objects, doubted, disks }
             .open(seed)
             .map_err(Failure::input)?;
         let own = WORKLOADS.into_iter().flat_map(|kind| run.cluster().objects(kind));
@@ -136,7 +151,7 @@ impl<'w> AppliedFolder<'w> {
             one.error = one.error.as_deref().map(|error| secrets.hide(error));
         }
 
-        let mut folder = Self { way, run, prepared, applied, commands, own, began_at };
+        let mut folder = Self { way, run, prepared, applied, commands, own, began_at, disks };
         folder.settle();
         Ok(folder)
     }
@@ -190,8 +205,9 @@ impl<'w> AppliedFolder<'w> {
         found.filter(|it| it.health == health).collect()
     }
 
-    fn unfinished(&self) -> Vec<Diagnosis> {
-        self.in_health(&WORKLOADS, Health::Progressing)
+    /// The workloads and the bare Pods that are still on their way.
+    pub(super) fn unfinished(&self) -> Vec<Diagnosis> {
+        self.in_health(&[&WORKLOADS[..], &[Kind::Pod]].concat(), Health::Progressing)
     }
 
     /// The Jobs that have not ended, although nothing is known to be in their way.
@@ -210,12 +226,16 @@ impl<'w> AppliedFolder<'w> {
         subjects.filter(|it| diagnosis::diagnose(cluster, it).health != Health::Unwell).collect()
     }
 
-    /// What is unwell or has never finished, each cause once. A workload speaks for its Service.
-    pub(super) fn problems(&self) -> Vec<Diagnosis> {
-        let mut others =
-            self.in_health(&[Kind::ReplicaSet, Kind::ReplicationController], Health::Unwell);
-        others.extend(self.unfinished());
-        problems_in(&self.run, others)
+    /// A copy of the cluster, in which clients have tried the application's routes.
+    pub(super) fn with_visitors(&self) -> Result<Cluster, Failure> {
+        let mut cluster = self.run.cluster().clone();
+        assumptions::prepare(&mut cluster).map_err(Failure::input)?;
+        visitors::send_to_application(&mut cluster, &[], None);
+        Ok(cluster)
+    }
+
+    pub(super) fn own_manifests(&self) -> Option<&OwnManifests> {
+        self.run.scenario().own_manifests().map(|own| &**own)
     }
 
     /// The images for which a stand-in runs.
@@ -251,7 +271,7 @@ impl<'w> AppliedFolder<'w> {
     ) -> Result<Arc<Scenario>, Failure> {
         let earlier = self.run.now().since(self.began_at);
         let objects = Vec::from_iter(self.way.objects().cloned());
-        let sandbox = Sandbox { files, objects: &objects, doubted: &[] };
+        let sandbox = Sandbox { files, objects: &objects, doubted: &[], disks: self.disks };
         sandbox.scenario(&self.story(name, locale), &self.commands, earlier).map_err(Failure::input)
     }
 
@@ -273,9 +293,15 @@ impl<'w> AppliedFolder<'w> {
             parts.extend([locale.text("folder-refused"), refused.join("\n")]);
         }
 
-        let problems = self.problems();
+        let problems = problems::in_run(&self.run);
+        let problems = Vec::from_iter(
+            problems
+                .iter()
+                .filter(|problem| !matches!(problem.evidence, Evidence::Risk(_)))
+                .filter_map(|problem| problem.subject(cluster)),
+        );
         parts.extend((!problems.is_empty()).then(|| locale.text("folder-unwell")));
-        for subject in problems.iter().map(|problem| &problem.symptom().subject) {
+        for subject in &problems {
             parts.push(as_text(&Answer::new(cluster, subject.clone()).summary(&reader).join(" ")));
             parts.extend(command_for(subject, cluster).map(as_code));
         }
@@ -288,57 +314,6 @@ impl<'w> AppliedFolder<'w> {
             parts.extend([locale.text("folder-stand-ins"), stand_ins.join("\n")]);
         }
         parts.join("\n\n")
-    }
-}
-
-/// What is unwell in a cluster, and the `others`, with each cause once.
-pub(super) fn problems_in(run: &Run, others: Vec<Diagnosis>) -> Vec<Diagnosis> {
-    let cluster = run.cluster();
-    let unwell = diagnosis::unwell(cluster, PROBLEMS_MAX);
-    let mut found =
-        Vec::from_iter(unwell.iter().map(|subject| diagnosis::diagnose(cluster, subject)));
-    found.extend(others);
-    found.stable_sort_by_key(|problem| problem.links.len());
-
-    let mut told = SortedSet::new();
-    found.retain(|problem| told.insert(cause_of(problem, run)));
-    found
-}
-
-/// A text that is the same for all problems that one change would cure, also in another overlay.
-pub(super) fn cause_of(problem: &Diagnosis, run: &Run) -> String {
-    let cluster = run.cluster();
-    if let Some(need) = Need::behind(problem, cluster) {
-        return need.to_string();
-    }
-
-    let cause = problem.cause();
-    if cause.finding.id == "autoscaler-twice" {
-        // Each of the two blames the other.
-        return format!(
-            "{:?}",
-            SortedSet::from_iter(cause.finding.values.iter().map(|(_, it)| format!("{it:?}")))
-        );
-    }
-
-    match problem.root.as_ref().map(|root| &root.culprit) {
-        Some(Culprit::Field(field)) => {
-            let object = Subject::Object(field.object.clone());
-            format!("{object} {} {:?}", field.pointer, field.value(cluster))
-        }
-        Some(culprit) => format!("{culprit:?}"),
-        None => {
-            // The names of Pods are random.
-            let pod =
-                cause.subject.key().and_then(|key| cluster.object(key)?.get::<Pod>().cloned());
-            let containers = pod.map(|pod| {
-                Vec::from_iter(
-                    pod.spec.containers.iter().map(|it| format!("{} {:?}", it.name, it.image)),
-                )
-            });
-            let subject = containers.map_or_else(|| cause.subject.to_string(), |it| it.join(" "));
-            format!("{subject} {}", cause.finding.id)
-        }
     }
 }
 

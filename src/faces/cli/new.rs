@@ -152,7 +152,12 @@ fn experiment_of(
     let locale = Locale::new(Language::English);
     let way = repository.choose(&[], &locale)?;
     let experiment = way.experiment(name, &inner.to_string_lossy().replace('\\', "/"));
-    for note in runnable::notes(&repository, &way, &experiment, &locale) {
+    let sources = way.sources();
+    let lost = sources
+        .iter()
+        .flat_map(|source| way.overwritten(source))
+        .map(|lost| locale.finding(&lost.slip.finding));
+    for note in runnable::notes(&repository, &way, &experiment, &locale).into_iter().chain(lost) {
         writeln!(out, "{note}")?;
     }
     // `spec` is the last field of the document, so these lines continue it.

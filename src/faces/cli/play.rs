@@ -43,7 +43,7 @@ use super::progress_file::{ProgressFile, keep_history};
 use super::repository::Repository;
 use super::runnable::{self, Runnable};
 use super::scenario_files::ScenarioFiles;
-use super::start_folder::CurrentFolder;
+use super::start_folder::{CurrentFolder, ManifestsOnDisk};
 use super::terminal::TerminalGuard;
 use super::watched_files::{self, WatchedFiles};
 use super::{
@@ -218,6 +218,10 @@ fn app_for_manifests(
     opened.map_err(Failure::input)?;
     app.follow_session();
     app.offer_additions();
+    podlab_app::update::file_fix::write_with(
+        &mut app,
+        Box::new(ManifestsOnDisk { are_watched: !args.plain }),
+    );
     if let Some(folder) = &args.files {
         computer::follow_folder(&mut app, Box::new(DiskFolder::open(folder)?));
     }

@@ -5,11 +5,10 @@ use std::sync::Arc;
 
 use podlab_app::locale::Locale;
 use podlab_import::as_written::{self, Experiment, Machines, Way, is_for_kubectl};
-use podlab_model::yaml;
 use podlab_scenario::bundle::is_lesson;
 use podlab_scenario::experiment::is_stepless_text;
 use podlab_scenario::lint::{Severity, lint_manifests};
-use podlab_scenario::{Folder, Scenario, Size, catalog, load_in};
+use podlab_scenario::{Scenario, Size, catalog};
 
 use super::disk_folder::{self, Visits};
 use super::failure::Failure;
@@ -75,9 +74,13 @@ impl Runnable {
 
         // A pipe can be read only once.
         let file = LessonFile::read(path, Some(visits.clone()))?;
+        // The lab fills as the user writes the file.
+        let is_empty_lab = machines == Machines::Lab && as_written::is_blank(&file.text);
         if repository::stands_for_folder(path) && !is_lesson(file.text.as_bytes()) {
             Self::of_folder(path, machines, locale, visits)
-        } else if is_for_kubectl(file.text.as_bytes()) && !mistakes::is_of_chaos_tool(&file.text) {
+        } else if is_empty_lab
+            || is_for_kubectl(file.text.as_bytes()) && !mistakes::is_of_chaos_tool(&file.text)
+        {
             let repository = Repository::of_file(path, file.text.into_bytes());
             Self::of_manifests(path, &repository, machines, locale, visits)
         } else {
@@ -125,20 +128,13 @@ impl Runnable {
         if machines == Machines::Lab && name == catalog::LAB {
             name = "my-lab".to_owned();
         }
-        let mut experiment = way.experiment_on(machines, &name, "");
-        experiment.document["spec"]["title"] = shown.clone().into();
-
         let root = repository.root.display().to_string();
-        let contents = files.iter().map(|(name, bytes)| (name, bytes.to_vec()));
-        let folder = Folder::in_memory(if root == "." { "" } else { &root }, contents);
-        let scenario =
-            load_in(&folder, &shown, &yaml::write(&experiment.document)).map_err(Failure::input)?;
+        let scenario = way.scenario(machines, &name, &shown, &root).map_err(Failure::input)?;
 
+        // The API server rejects what has an error, and the list of problems says why.
         let mut findings = lint_manifests(&scenario);
-        mistakes::refuse_errors(findings.clone())?;
         findings.retain(|finding| finding.severity == Severity::Warning);
-
-        let mut notes = notes(repository, way, &experiment, locale);
+        let mut notes = notes(repository, way, &way.experiment_on(machines, &name, ""), locale);
         notes.extend(
             findings.into_iter().map(|finding| mistakes::as_load_error(finding).to_string()),
         );
@@ -244,9 +240,5 @@ pub(super) fn notes(
         list("manifests-unused-files", repository.ways.unused.iter().map(String::as_str).collect()),
     ];
 
-    let mut notes = Vec::from_iter(lists.into_iter().flatten());
-    for source in way.sources() {
-        notes.extend(way.overwritten(&source).map(|lost| locale.finding(&lost.slip.finding)));
-    }
-    notes
+    lists.into_iter().flatten().collect()
 }

@@ -1,10 +1,12 @@
-//! The current folder, as the place to which the app saves new files.
+//! The current folder, as the place to which the app saves new files, and the manifests that it may
+//! correct.
 
 use std::fs;
 
-use podlab_app::model::folder::StartFolder;
+use podlab_app::model::folder::{ManifestFiles, StartFolder};
 use podlab_app::outgoing::OutgoingFile;
 use podlab_lab::referring::SaveFolder;
+use podlab_model::text;
 
 pub(super) struct CurrentFolder;
 
@@ -26,5 +28,35 @@ impl StartFolder for CurrentFolder {
 
     fn open(&self) -> Option<SaveFolder> {
         super::disk_folder::open_for_saving(".".as_ref())
+    }
+}
+
+/// The manifests that the user has opened in the lab.
+pub(super) struct ManifestsOnDisk {
+    pub(super) are_watched: bool,
+}
+
+impl ManifestFiles for ManifestsOnDisk {
+    fn replace(&self, path: &str, old: &[u8], new: &[u8]) -> Result<bool, String> {
+        let describe = |error| format!("{path}: {error}");
+        // A pipe has been read already, and would block.
+        if !fs::metadata(path).map_err(describe)?.is_file() {
+            return Ok(false);
+        }
+
+        // The lab may have the same text in another encoding.
+        let bytes = super::files::read_file(path.as_ref()).map_err(describe)?;
+        let [Ok(present), Ok(old), Ok(new)] = [&bytes[..], old, new].map(text::decode) else {
+            return Ok(false);
+        };
+        if present != old {
+            return Ok(false);
+        }
+        super::files::replace(path.as_ref(), &text::encode_like(&new, &bytes)).map_err(describe)?;
+        Ok(true)
+    }
+
+    fn are_watched(&self) -> bool {
+        self.are_watched
     }
 }

@@ -199,7 +199,11 @@ impl PlainMode {
     fn perform(&mut self, app: &mut App, command: Command) -> Vec<Block> {
         let before = app.workspace.sight();
         let is_about_time = matches!(command, Command::Time(_));
+        let is_survive = command == Command::Survive;
         let mut blocks = dashboard::perform(app, command);
+        if is_survive && app.workspace.sight().view != before.view {
+            return dashboard::survival(app);
+        }
 
         if app.workspace.sight().view != before.view || app.workspace.front().is_overlay() {
             return vec![self.press_keys(app, "")];

@@ -9,6 +9,8 @@ use podlab_app::dashboard::{actions, objects};
 use podlab_app::plain::block::Block;
 use podlab_app::plain::dashboard as sentences;
 use podlab_app::plain::history::PrintedHistory;
+use podlab_app::screen::survival;
+use podlab_app::view_name::View;
 use podlab_model::ObjectKey;
 
 /// `9` gives up after this many slices of the comparison, so that the next line is always read.
@@ -124,13 +126,15 @@ impl PrintedResults {
             blocks.push(Block::Text(context.text("dashboard-plain-intro")));
         }
 
-        // Scripts that neither select anything nor name a failure get no status.
+        // Scripts that neither select anything nor name a failure get no status, unless it is about the
+        // user's own manifests.
+        let is_own = active.session.scenario().own_manifests().is_some();
         let live = &active.view().lab.live;
         let now = (active.session.now().as_micros() / 1_000_000, live.actions().count());
         let is_open = live.last_failure().is_some_and(|failure| !failure.is_final());
         let was_open = std::mem::replace(&mut self.follows_failure, is_open);
-        let is_due =
-            (is_open || has_selected(context)) && self.checked_at.replace(now) != Some(now);
+        let is_due = (is_open || is_own || has_selected(context))
+            && self.checked_at.replace(now) != Some(now);
         if (is_due || was_open && !is_open)
             && let Some(scene) = Scene::of(context)
         {
@@ -193,4 +197,23 @@ fn finish_skip(app: &mut App) {
         active.with_lab(|lab, session| lab.work(session));
     }
     app.in_session(|active| active.with_lab(|lab, session| lab.finish_measuring(session)));
+}
+
+/// Waits for all results, since no table can fill here.
+pub(crate) fn survival(app: &mut App) -> Vec<Block> {
+    while app.active.as_ref().is_some_and(|active| active.view().lab.is_testing_survival()) {
+        app.work();
+    }
+    app.update(Command::View(View::Lesson));
+
+    let context = app.context();
+    let Some(all) = context.active.and_then(|active| active.view().lab.survival.as_ref()) else {
+        return Vec::new();
+    };
+    let rows = all.rows.iter().filter_map(|row| survival::sentences(&context, row));
+    let rows = rows.chain([vec![survival::progress(&context, all)]]);
+    rows.map(|sentences| {
+        Block::Text(Vec::from_iter(sentences.into_iter().map(|sentence| sentence.text)).join(" "))
+    })
+    .collect()
 }

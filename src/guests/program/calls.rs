@@ -9,9 +9,13 @@ use podlab_machine::cri::{
     HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, SocketId, resolved_address,
 };
 use podlab_machine::kernel::{HostPid, Kernel};
-use podlab_machine::runtime::stand_in::{Callee, conduct_of};
+use podlab_machine::runtime::stand_in::{
+    ASSUMED_CALL_HEADER, Callee, callees_of, is_due_to_assumed_call,
+};
 
 const TIMEOUT: SimDuration = SimDuration::from_secs(3);
+/// Shorter than the patience of podlab's clients, which therefore learn why their request failed.
+const ASSUMED_TIMEOUT: SimDuration = SimDuration::from_millis(1_500);
 /// Requests that arrive within this time share their calls, or those would multiply with each tier.
 const SHARING_TIME: SimDuration = SimDuration::from_millis(50);
 /// Source: the `ttl` in kubeadm's Corefile.
@@ -56,12 +60,19 @@ enum Call {
     Sent(OutgoingId),
     Answered,
     Failed,
+    /// podlab has assumed this call, or the one that failed behind it.
+    FailedIfAssumed,
 }
 
 impl Calls {
     /// The kubelet's probes and hooks need nobody else.
-    pub(super) fn are_needed_for(&mut self, request: &HttpRequest, kernel: &Kernel<'_>) -> bool {
-        let callees = conduct_of(kernel).map_or(&[][..], |it| &it.calls);
+    pub(super) fn are_needed_for(
+        &mut self,
+        request: &HttpRequest,
+        host: HostPid,
+        kernel: &Kernel<'_>,
+    ) -> bool {
+        let callees = callees_of(kernel, host);
         if self.peers.is_empty() {
             self.peers = callees.iter().cloned().map(Peer::new).collect();
         }
@@ -95,35 +106,64 @@ impl Calls {
             }
             !round.conclude(&mut self.peers, kernel)
         });
-        lookups.into_iter().chain(self.rounds.first().map(|it| it.began_at + TIMEOUT)).min()
+        let deadlines = self
+            .rounds
+            .iter()
+            .flat_map(|round| [ASSUMED_TIMEOUT, TIMEOUT].map(|span| round.began_at + span));
+        lookups.into_iter().chain(deadlines.filter(|at| *at > kernel.now)).min()
     }
 }
 
 impl Round {
     /// Sends its responses if it is over, and returns whether it is.
     fn conclude(&mut self, peers: &mut [Peer], kernel: &mut Kernel<'_>) -> bool {
-        let failed = self.calls.iter().position(|it| *it == Call::Failed);
-        let open = self.calls.iter().position(|it| *it != Call::Answered);
-        if failed.is_none() && open.is_some() && kernel.now < self.began_at + TIMEOUT {
+        for (call, peer) in self.calls.iter_mut().zip(&*peers) {
+            if call.is_open() && kernel.now >= self.began_at + peer.timeout() {
+                call.cancel(kernel);
+                *call = peer.failure();
+            }
+        }
+
+        // An assumed call is blamed only once no other can fail.
+        let find = |wanted| self.calls.iter().position(|call| *call == wanted);
+        let failed = find(Call::Failed);
+        if failed.is_none() && self.calls.iter().any(|call| call.is_open()) {
             return false;
         }
 
-        let error = failed.or(open).map(|index| peers[index].fail(kernel.now));
+        let failed = failed.or(find(Call::FailedIfAssumed));
+        let error = failed.map(|index| peers[index].fail(self.calls[index], kernel.now));
         for Waiting { socket, response } in self.waiting.drain(..) {
             kernel.respond(socket, error.clone().unwrap_or(response), SimDuration::ZERO);
         }
-        for call in &self.calls {
-            if let Call::Sent(request) = call {
-                kernel.cancel_request(*request);
-            }
-        }
+        self.calls.iter().for_each(|call| call.cancel(kernel));
         true
+    }
+}
+
+impl Call {
+    fn is_open(self) -> bool {
+        matches!(self, Self::Unsent | Self::Sent(_))
+    }
+
+    fn cancel(self, kernel: &mut Kernel<'_>) {
+        if let Self::Sent(request) = self {
+            kernel.cancel_request(request);
+        }
     }
 }
 
 impl Peer {
     fn new(callee: Callee) -> Self {
         Self { callee, address: None, expires_at: SimTime::ZERO, lookup: None, failed_lookups: 0 }
+    }
+
+    fn timeout(&self) -> SimDuration {
+        if self.callee.setting.is_some() { ASSUMED_TIMEOUT } else { TIMEOUT }
+    }
+
+    fn failure(&self) -> Call {
+        if self.callee.setting.is_some() { Call::FailedIfAssumed } else { Call::Failed }
     }
 
     /// Returns the deadline of a query that is under way.
@@ -169,21 +209,29 @@ impl Peer {
                 };
                 Call::Sent(kernel.send_request(host, outgoing))
             }
-            (Call::Unsent, None) if self.lookup.is_none() => Call::Failed,
+            (Call::Unsent, None) if self.lookup.is_none() => self.failure(),
             (Call::Sent(request), _) => match kernel.take_response(request) {
                 None => call,
                 Some(OutgoingResult::Connected) => Call::Answered,
                 Some(OutgoingResult::Http(response)) if response.status < 500 => Call::Answered,
-                Some(_) => Call::Failed,
+                Some(OutgoingResult::Http(response)) if is_due_to_assumed_call(&response) => {
+                    Call::FailedIfAssumed
+                }
+                Some(_) => self.failure(),
             },
             _ => call,
         }
     }
 
     /// The name of a headless Service may lead elsewhere by now, so it is soon looked up again.
-    fn fail(&mut self, now: SimTime) -> HttpResponse {
+    fn fail(&mut self, call: Call, now: SimTime) -> HttpResponse {
         self.expires_at = self.expires_at.min(now + SimDuration::from_secs(1));
         let host = &self.callee.host;
-        HttpResponse::text(503, format!("podlab stand-in: the call to {host} has failed\n"))
+        let mut response =
+            HttpResponse::text(503, format!("podlab stand-in: the call to {host} has failed\n"));
+        if call == Call::FailedIfAssumed {
+            response.headers.push((ASSUMED_CALL_HEADER.to_owned(), host.to_string()));
+        }
+        response
     }
 }

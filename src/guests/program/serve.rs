@@ -102,7 +102,7 @@ impl Program {
             self.scripts.queue(path, socket, request, response.headers);
             return None;
         }
-        if stand_in::is_program(&spec) && self.calls.are_needed_for(request, kernel) {
+        if stand_in::is_program(&spec) && self.calls.are_needed_for(request, host, kernel) {
             self.calls.queue(socket, response, kernel.now);
             return None;
         }

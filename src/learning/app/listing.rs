@@ -60,3 +60,30 @@ pub(crate) fn of_hunks(hunks: &[Hunk]) -> Vec<Line> {
     }
     lines
 }
+
+/// The part in which two YAML texts differ, below the keys that it stands under.
+pub(crate) fn of_difference(old: &str, new: &str) -> Vec<Line> {
+    let (old, new) = (Vec::from_iter(old.lines()), Vec::from_iter(new.lines()));
+    let start = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
+    let end = old[start..]
+        .iter()
+        .rev()
+        .zip(new[start..].iter().rev())
+        .take_while(|(old, new)| old == new)
+        .count();
+    let (removed, added) = (&old[start..old.len() - end], &new[start..new.len() - end]);
+
+    let depth = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
+    let mut inner = added.first().or(removed.first()).map_or(0, |line| depth(line));
+    let mut lines = Vec::new();
+    for line in old[..start].iter().rev() {
+        if depth(line) < inner {
+            inner = depth(line);
+            lines.insert(0, Line::new(&format!("  {line}"), Meaning::Muted));
+        }
+    }
+
+    lines.extend(removed.iter().map(|line| Line::new(&format!("- {line}"), Meaning::Bad)));
+    lines.extend(added.iter().map(|line| Line::new(&format!("+ {line}"), Meaning::Good)));
+    lines
+}

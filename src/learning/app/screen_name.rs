@@ -39,6 +39,8 @@ pub enum ScreenName {
     Services,
     Dns,
     Route,
+    Path,
+    Survival,
     Inspect,
     Fault,
     Failures,
@@ -66,7 +68,7 @@ pub enum ScreenName {
 }
 
 impl ScreenName {
-    pub const ALL: [Self; 53] = [
+    pub const ALL: [Self; 55] = [
         Self::Home,
         Self::Roster,
         Self::Lesson,
@@ -100,6 +102,8 @@ impl ScreenName {
         Self::Services,
         Self::Dns,
         Self::Route,
+        Self::Path,
+        Self::Survival,
         Self::Inspect,
         Self::Fault,
         Self::Failures,
@@ -155,6 +159,7 @@ impl ScreenName {
                 | Self::Termination
                 | Self::Services
                 | Self::Route
+                | Self::Path
         )
     }
 

@@ -35,6 +35,7 @@ pub enum View {
     Prevent,
     Results,
     Source,
+    Survival,
 }
 
 /// The pages of the inspector that only some kinds of object have.
@@ -54,10 +55,13 @@ pub enum Topic {
     Termination,
     /// The path of one request through the network.
     Route,
+    /// The way of each client's requests through the application.
+    Path,
 }
 
 impl Topic {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
+        Self::Path,
         Self::Scheduler,
         Self::Etcd,
         Self::Quota,
@@ -78,6 +82,7 @@ impl Topic {
             Self::Releases => "view-releases",
             Self::Termination => "ending-title",
             Self::Route => "view-route",
+            Self::Path => "view-path",
         }
     }
 
@@ -91,6 +96,7 @@ impl Topic {
             Self::Releases => "releases",
             Self::Termination => "ends",
             Self::Route => "route",
+            Self::Path => "path",
         }
     }
 }
@@ -136,6 +142,7 @@ impl View {
             Self::Results => Tab::Results.caption(),
             Self::Source => Tab::Source.caption(),
             Self::About => "view-about",
+            Self::Survival => "view-survival",
             Self::Page(topic) => topic.caption(),
         }
     }
@@ -159,6 +166,7 @@ impl View {
             Self::Results => "results",
             Self::Source => "source",
             Self::About => "about",
+            Self::Survival => "survival",
             Self::Page(topic) => topic.word(),
         }
     }

@@ -287,7 +287,7 @@ fn termination_event(
         }
         CauseDetail::PreStopStarted => TerminationEvent::PreStopStarted(container),
         CauseDetail::PreStopEnded
-        | CauseDetail::PreStopFailed
+        | CauseDetail::PreStopFailed { .. }
         | CauseDetail::PreStopCutShort { .. } => {
             TerminationEvent::PreStopEnded(container, detail.verb())
         }

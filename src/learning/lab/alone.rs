@@ -35,11 +35,13 @@ impl Alone {
     pub(crate) fn narrow(&self, account: &mut Account) {
         let counts = || self.clients.iter().map(|it| &account.clients[*it]);
         let (sent, lost) = (counts().map(|it| it.sent).sum(), counts().map(|it| it.lost).sum());
+        let assumed = counts().map(|count| count.lost_if_assumed).sum();
         let is_unreached = self.has_service && self.clients.is_empty();
         account.unreached = is_unreached.then(|| self.workload.clone());
 
         let outcome = &mut account.outcome;
         outcome.requests_sent = sent;
+        outcome.lost_if_assumed = assumed;
         outcome.requests_lost.own = lost;
         outcome.requests_lost.gap = if sent == 0 { Some(Unmeasured::Unreached) } else { None };
         outcome.harms.retain_mut(|harm| match (&mut harm.kind, &harm.object) {

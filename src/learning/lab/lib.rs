@@ -36,6 +36,9 @@
 //! | `run_verdict` | decides whether a run has passed, from its verdicts, its [`Mishap`]s and its warnings |
 //! | `alone` | measures one workload apart from its neighbours on a node, for `--all` |
 //! | `live` [`timers`] | the app: a [`LiveRun`] records the user's cluster and keeps its history; the countdowns |
+//! | [`problems`] | the one list of what is wrong at an instant |
+//! | [`request_path`] | the hops of a request through an application, and where it stops |
+//! | [`file_fix`] | a tested change of the user's own manifests |
 //! | [`board`] | a goal that asks the cluster to survive several failures |
 //! | [`production`] | `podlab break --all`: four everyday failures on each workload |
 //! | [`variant`] | makes a scenario of an application as it is now |
@@ -49,13 +52,16 @@ mod alone;
 pub mod board;
 mod comparison;
 mod experiment;
+pub mod file_fix;
 mod generated_names;
 mod live;
 mod mishap;
+pub mod problems;
 pub mod production;
 mod recorder;
 pub mod recording;
 pub mod referring;
+pub mod request_path;
 mod run_verdict;
 pub mod saved_steps;
 pub mod timers;
@@ -71,13 +77,13 @@ pub use comparison::{
     Alternative, Baseline, Column, Comparison, Conclusion, Effect, Range, Row, Scale, Series,
     suggestions, variants,
 };
-pub use experiment::{CommandRun, Item, Programme, cause_of_call};
+pub use experiment::{CommandRun, Item, Programme};
 pub use live::{
     Coverage, Difference, LiveRun, Retry, Review, RunRow, RunTable, Runs, Standing, Step, StepKind,
     is_observed, is_small,
 };
 pub use mishap::Mishap;
-pub use recorder::is_troubled;
+pub use recorder::{is_rolled_out, is_troubled};
 pub use recording::{Fact, Secrets, TEXTS};
 pub use run_verdict::{Case, CaseKind, RunStatus, RunVerdict};
 pub use trial::{LabError, Recipe, Trial};

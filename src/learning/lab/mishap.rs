@@ -24,6 +24,10 @@ pub enum Mishap {
         name: String,
         error: String,
     },
+    /// The API server has rejected an object of plain manifests.
+    Rejected {
+        name: String,
+    },
     /// A workload of plain manifests lacks ready Pods.
     NotReady {
         workload: ObjectKey,

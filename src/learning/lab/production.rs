@@ -4,18 +4,19 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
-use podlab_model::{Meta, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_scenario::Scenario;
 use podlab_scenario::assumptions::visitors;
 pub use podlab_scenario::assumptions::visitors::RATE;
 use podlab_scenario::failure::{Failure, Plan, Survey, Target, built_in, is_of_application};
 
-use crate::account::{Account, HarmKind, Outcome};
+use crate::account::{Account, Harm, HarmKind, Outcome};
 use crate::alone::Alone;
-use crate::comparison::Series;
+use crate::comparison::{Comparison, Series};
 use crate::experiment::Programme;
 use crate::recorder::LASTING_KINDS;
-use crate::trial::{LabError, Recipe};
+use crate::recording::Fact;
+use crate::trial::{LabError, Recipe, Trial};
 
 /// A rollout, a deleted Pod, a drain and a dead node.
 pub const FAILURES: [&str; 4] = ["rollout", "sigterm", "drain", "node-down"];
@@ -41,50 +42,207 @@ pub fn try_all(
 ) -> [Result<Account, LabError>; 4] {
     let name = format!("{}/{workload}", workload.namespace);
     let in_application = with_visitors(cluster, Some(&name), path);
-
-    let try_one = |failure: &Failure| {
-        let survey = Survey::around(&in_application, workload);
-        let plan = Arc::new(Plan::choices(failure, &in_application, &survey, 1)?.swap_remove(0));
-        if failure.target != Target::Node {
-            return first_harmful(scenario, &in_application, plan, None);
+    FAILURES.map(|failure| {
+        let mut test = Test::new(scenario, cluster, &in_application, workload, failure, path)?;
+        loop {
+            if let Some(account) = test.advance(u64::MAX)? {
+                return Ok(account);
+            }
         }
-        let mut copy = cluster.clone();
-        let alone = Alone::arrange(&mut copy, &plan.site, path);
-        first_harmful(scenario, &copy, plan, alone)
-    };
-    FAILURES.map(|name| {
-        try_one(built_in().iter().find(|it| it.name == name).expect("a test runs each"))
     })
 }
 
-/// The first account with damage to the workload or its visitors, or else that of the last instant.
-fn first_harmful(
-    scenario: &Arc<Scenario>,
-    cluster: &Cluster,
-    plan: Arc<Plan>,
-    alone: Option<Alone>,
-) -> Result<Account, LabError> {
-    let own_account = Arc::new(move |run: &Programme| {
-        let mut account = run.only_account()?.clone();
-        alone.iter().for_each(|alone| alone.narrow(&mut account));
-        Ok::<_, LabError>(account)
-    });
-    let read = Arc::clone(&own_account);
-    let is_harmless = move |run: &Programme| {
-        read(run).is_ok_and(|account| {
-            account
-                .outcome
-                .damage()
-                .all(|harm| harm.object.is_some() && harm.object != account.focus)
-        })
-    };
+/// One of [`FAILURES`] on one workload, at several instants.
+#[derive(Clone)]
+pub struct Test {
+    scenario: Arc<Scenario>,
+    cluster: Cluster,
+    pub plan: Arc<Plan>,
+    alone: Option<Arc<Alone>>,
+    stage: Stage,
+}
 
-    // Harm that comes late shows in the first trial, so the others can be brief.
-    let recipe = Recipe::of_plan(scenario, plan, None);
-    let first = recipe.start(cluster, SimDuration::ZERO)?.finish().programme;
-    let series = Series::in_cluster(recipe.brief(SimDuration::ZERO), cluster);
-    let mut series = series.until(move |run| !is_harmless(run)).after(first);
-    own_account(series.finish_for_last()?)
+#[derive(Clone)]
+enum Stage {
+    /// Harm that comes late shows in the first trial, so the others can be brief.
+    First(Box<Trial>),
+    Others(Box<Series>),
+}
+
+impl Test {
+    /// `in_application` is `cluster` with the visitors for this workload.
+    ///
+    /// # Errors
+    /// When the failure cannot happen to the workload.
+    pub fn new(
+        scenario: &Arc<Scenario>,
+        cluster: &Cluster,
+        in_application: &Cluster,
+        workload: &ObjectKey,
+        failure: &str,
+        path: Option<&str>,
+    ) -> Result<Self, LabError> {
+        let failure = built_in().iter().find(|own| own.name == failure).expect("a test runs each");
+        let survey = Survey::around(in_application, workload);
+        let plan = Arc::new(Plan::choices(failure, in_application, &survey, 1)?.swap_remove(0));
+
+        let is_of_node = failure.target == Target::Node;
+        let mut cluster = if is_of_node { cluster } else { in_application }.clone();
+        let alone = is_of_node
+            .then(|| Alone::arrange(&mut cluster, &plan.site, path))
+            .flatten()
+            .map(Arc::new);
+        let first = Recipe::of_plan(scenario, Arc::clone(&plan), None)
+            .start(&cluster, SimDuration::ZERO)?;
+        Ok(Self {
+            scenario: Arc::clone(scenario),
+            cluster,
+            plan,
+            alone,
+            stage: Stage::First(Box::new(first)),
+        })
+    }
+
+    /// Handles about this many steps of the simulation. At its end, it returns the first account with
+    /// damage to the workload or its visitors, or else that of the last instant.
+    ///
+    /// # Errors
+    /// When the failure did not happen.
+    pub fn advance(&mut self, steps: u64) -> Result<Option<Account>, LabError> {
+        match &mut self.stage {
+            Stage::First(trial) => {
+                trial.advance(steps);
+                if trial.programme.is_over() {
+                    let first = trial.programme.clone();
+                    self.stage = Stage::Others(Box::new(self.series().after(first)));
+                }
+                Ok(None)
+            }
+            Stage::Others(series) => {
+                series.advance(steps);
+                if !series.is_over() {
+                    return Ok(None);
+                }
+                own_account(series.finish_for_last()?, self.alone.as_deref()).map(Some)
+            }
+        }
+    }
+
+    fn series(&self) -> Series {
+        let alone = self.alone.clone();
+        let is_harmful = move |run: &Programme| {
+            own_account(run, alone.as_deref())
+                .ok()
+                .is_none_or(|account| own_damage(&account).next().is_some())
+        };
+        let recipe = Recipe::of_plan(&self.scenario, Arc::clone(&self.plan), None);
+        Series::in_cluster(recipe.brief(SimDuration::ZERO), &self.cluster).until(is_harmful)
+    }
+
+    /// The tests of the fixes for the account with which it has ended.
+    #[must_use]
+    pub fn comparison(&self, account: &Account) -> Comparison {
+        Comparison::new(Arc::clone(&self.scenario), &self.cluster, Arc::clone(&self.plan), account)
+    }
+}
+
+fn own_account(run: &Programme, alone: Option<&Alone>) -> Result<Account, LabError> {
+    let mut account = run.only_account()?.clone();
+    if let Some(alone) = alone {
+        alone.narrow(&mut account);
+    }
+    Ok(account)
+}
+
+/// The damage to the workload of an account, and to its visitors.
+pub fn own_damage(account: &Account) -> impl Iterator<Item = &Harm> {
+    account.outcome.damage().filter(|harm| harm.object.is_none() || harm.object == account.focus)
+}
+
+/// Why a workload has not survived one of [`FAILURES`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Weakness {
+    DataInPod,
+    BudgetBlocks,
+    StaysTerminating,
+    NoNode,
+    HookFails,
+    IgnoresSignal,
+    OneReplica,
+    OneNode,
+    DeadEndpoint,
+    NoProbe,
+    ExitsAtOnce,
+}
+
+impl Weakness {
+    /// The gravest that the account shows. `None` without damage, and if it is none of these.
+    #[must_use]
+    pub fn of(plan: &Plan, account: &Account) -> Option<Self> {
+        let has_harm =
+            |is_it: fn(&HarmKind) -> bool| own_damage(account).any(|harm| is_it(&harm.kind));
+        let own =
+            || account.lines.iter().filter(|line| line.who.workload() == account.focus.as_ref());
+        let has_fact = |is_it: fn(&Fact) -> bool| own().any(|line| is_it(&line.fact));
+
+        let is_down = has_harm(|kind| matches!(kind, HarmKind::NoReadyPod { .. }));
+        let is_losing = account.outcome.certainly_lost() > 0;
+        let (lasts, is_killed) = (
+            has_harm(|kind| *kind == HarmKind::Lasts),
+            has_harm(|kind| matches!(kind, HarmKind::Killed { .. })),
+        );
+        let is_stateful = account.focus.as_ref().is_some_and(|key| key.kind == Kind::StatefulSet);
+        let is_node_down = plan.failure.name == "node-down";
+        let signs = [
+            (
+                Self::DataInPod,
+                has_harm(|kind| *kind == HarmKind::DataLost)
+                    && has_fact(|fact| matches!(fact, Fact::DataInPod { .. })),
+            ),
+            (
+                Self::BudgetBlocks,
+                has_harm(|kind| *kind == HarmKind::CommandFailed)
+                    && has_fact(|fact| matches!(fact, Fact::BudgetBlocks { .. })),
+            ),
+            (
+                Self::StaysTerminating,
+                lasts && is_stateful && has_fact(|fact| matches!(fact, Fact::StaysTerminating {})),
+            ),
+            (Self::NoNode, lasts && has_fact(|fact| matches!(fact, Fact::Unschedulable { .. }))),
+            (Self::OneReplica, is_down && plan.site.replicas() == Some(1)),
+            (
+                Self::OneNode,
+                is_down && plan.failure.target == Target::Node && plan.site.replicas() > Some(1),
+            ),
+            (
+                Self::HookFails,
+                (is_losing || is_killed)
+                    && has_fact(|fact| matches!(fact, Fact::HookFailed { .. })),
+            ),
+            (
+                Self::IgnoresSignal,
+                is_killed
+                    && has_fact(|fact| {
+                        matches!(
+                            fact,
+                            Fact::SignalLost { is_assumed: false, .. }
+                                | Fact::SignalIgnored { .. }
+                                | Fact::SignalWaits { .. }
+                        )
+                    }),
+            ),
+            (Self::DeadEndpoint, is_losing && is_node_down),
+            (
+                Self::NoProbe,
+                is_losing && has_fact(|fact| matches!(fact, Fact::Ready { is_unprobed: true, .. })),
+            ),
+            (
+                Self::ExitsAtOnce,
+                is_losing && has_fact(|fact| matches!(fact, Fact::ExitedAtOnce { .. })),
+            ),
+        ];
+        signs.into_iter().find_map(|(weakness, is_shown)| is_shown.then_some(weakness))
+    }
 }
 
 /// A copy of a cluster. If it has no visitors, it gets those of an experiment with this target.

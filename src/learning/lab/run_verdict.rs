@@ -9,6 +9,7 @@ use crate::account::Warning;
 use crate::comparison::variants::Variants;
 use crate::experiment::{Item, Programme};
 use crate::mishap::Mishap;
+use crate::problems::{Doubt, Evidence, Problem};
 use crate::recording::Ailment;
 use crate::verdict::Verdict;
 
@@ -67,7 +68,7 @@ impl<'p> RunVerdict<'p> {
     }
 
     /// Plain manifests state no expectations, but are meant to start. `cluster` is that of the end.
-    pub fn require_ready_pods(&mut self, cluster: &Cluster) {
+    pub fn require_start(&mut self, cluster: &Cluster, problems: &[Problem]) {
         let recording = self.played.recording();
         let lacking =
             recording.lanes().filter(|(_, lane)| lane.last().state.has(Ailment::FewReplicas));
@@ -80,6 +81,27 @@ impl<'p> RunVerdict<'p> {
                 || diagnose(cluster, &Subject::Object(job.key())).health == Health::Unwell;
             if !is_system_namespace(job.namespace()) && is_unwell() {
                 workloads.insert(job.key());
+            }
+        }
+
+        // A guess is never an error.
+        for problem in problems.iter().filter(|problem| problem.doubt.is_some()) {
+            for subject in [problem]
+                .into_iter()
+                .chain(&problem.alike)
+                .filter_map(|problem| problem.subject(cluster))
+            {
+                if let Subject::Object(key) = subject
+                    && !matches!(problem.doubt, Some(Doubt::Call(_)))
+                {
+                    workloads.remove(&key);
+                }
+            }
+        }
+
+        for problem in problems {
+            if let Evidence::Rejected(rejection) = &problem.evidence {
+                self.add([CaseKind::Mishap(Mishap::Rejected { name: rejection.name() })]);
             }
         }
 
@@ -97,6 +119,7 @@ impl<'p> RunVerdict<'p> {
         match &case.kind {
             CaseKind::Expectation(verdict) if verdict.is_met() => RunStatus::Passed,
             CaseKind::Warning(_) if !self.is_strict => RunStatus::Passed,
+            CaseKind::Mishap(Mishap::Rejected { .. }) => RunStatus::Invalid,
             CaseKind::Expectation(_) | CaseKind::Mishap(_) | CaseKind::Warning(_) => {
                 RunStatus::Failed
             }

@@ -64,7 +64,11 @@ pub fn experiment_file(
     let fresh = Plan::new(original, before, target_to_repeat(plan).as_deref());
     let repeat = plan.to_repeat();
     if !failure::built_in().contains(original) || !fresh.is_ok_and(|it| it.to_repeat() == repeat) {
-        spec["failures"] = json!([repeat.written(original)]);
+        spec["failures"] = json!([repeat.written(if original.instead.is_empty() {
+            original
+        } else {
+            &plan.failure
+        })]);
     }
 
     // The files may be a user's whole folder, and only a scenario's own failure can need them.

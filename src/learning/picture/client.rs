@@ -59,6 +59,8 @@ pub enum Loss {
     /// A NetworkPolicy has dropped it.
     Denied,
     Untrusted,
+    /// An error response, only because of a call that podlab has assumed.
+    AssumedCall,
 }
 
 impl Client {
@@ -80,6 +82,7 @@ impl From<Flow> for Traffic {
             Outcome::TimedOut => Some(Loss::TimedOut),
             Outcome::Denied => Some(Loss::Denied),
             Outcome::Untrusted => Some(Loss::Untrusted),
+            Outcome::AssumedCall => Some(Loss::AssumedCall),
         });
         Self { answered: flow.answered_per_second(), lost: flow.lost_per_second(), loss }
     }
@@ -195,8 +198,9 @@ fn callee(source: &Source<'_>, load: &LoadSpec) -> Callee {
             .find(|it| Service::of(it).is_some_and(|it| has_address(it, &load.host, load.port)));
         return found.map_or(Callee::Unknown, |service| Callee::Service(Id::of(service)));
     }
-    let entrance = podlab_cluster::entrance_of(source.cluster, load);
-    if load.stand == LoadSource::Outside && entrance.is_none_or(|it| it.ingress.is_some()) {
+    if load.stand == LoadSource::Outside
+        && load.route.as_ref().is_none_or(|route| route.ingress.is_some())
+    {
         return Callee::Unknown;
     }
 

@@ -18,7 +18,7 @@
 //! | [`gate`] [`obstacle`] | NetworkPolicies; what stops a client |
 //! | [`access`] [`forbidden`] | who may do what; who was refused |
 //! | [`claim`] [`quota`] | disks, and limits |
-//! | [`problem`] [`news`] | all that needs attention; the sentence below the picture |
+//! | [`symptom`] [`news`] | all that needs attention; the sentence below the picture |
 //! | [`ruler`] | the end of a Pod |
 //! | [`echo`] [`rejection`] | what the last command has touched; the last that the API has refused |
 //! | `source` `census` `warning` `secrecy` | reading the cluster, all its Pods and its Events; leaving out what would give an answer away |
@@ -43,7 +43,6 @@ pub mod obstacle;
 pub mod options;
 pub mod placement;
 pub mod pod;
-pub mod problem;
 pub mod quota;
 pub mod rejection;
 pub mod ruler;
@@ -51,6 +50,7 @@ mod secrecy;
 pub mod service;
 pub mod slots;
 mod source;
+pub mod symptom;
 mod warning;
 pub mod workload;
 
@@ -60,7 +60,7 @@ use serde::Serialize;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimTime, SortedMap};
-use podlab_model::{Kind, Object};
+use podlab_model::{Kind, Object, ObjectKey};
 
 pub use census::Census;
 pub use mark::{Id, Mark, Tally};
@@ -199,6 +199,42 @@ impl Picture {
         let entrances = self.bands.iter().flat_map(|band| &band.entrances);
         let outer = entrances.flat_map(|entrance| &entrance.clients);
         self.services().flat_map(|service| &service.clients).chain(outer).chain(&self.stray_clients)
+    }
+
+    /// The workload with this key, or the one that has this Pod or PVC.
+    #[must_use]
+    pub fn workload(&self, key: &ObjectKey) -> Option<&Workload> {
+        self.workloads().find(|workload| {
+            workload.id.0 == *key
+                || workload.pods.iter().any(|pod| pod.id.0 == *key)
+                || workload.claims.iter().any(|claim| claim.id.0 == *key)
+        })
+    }
+
+    #[must_use]
+    pub fn pod(&self, key: &ObjectKey) -> Option<&PodCard> {
+        self.pods().find(|pod| pod.id.0 == *key)
+    }
+
+    #[must_use]
+    pub fn claim(&self, key: &ObjectKey) -> Option<&claim::Claim> {
+        self.claims().find(|claim| claim.id.0 == *key)
+    }
+
+    #[must_use]
+    pub fn quota(&self, key: &ObjectKey) -> Option<&quota::Quota> {
+        self.bands.iter().flat_map(|band| &band.quotas).find(|quota| quota.id.0 == *key)
+    }
+
+    #[must_use]
+    pub fn lane(&self, key: &ObjectKey) -> Option<&Lane> {
+        self.lanes.iter().find(|lane| lane.node.0 == *key)
+    }
+
+    #[must_use]
+    pub fn master(&self, key: &ObjectKey) -> Option<&control_plane::Machine> {
+        let mut machines = self.control_plane.iter().flat_map(|plane| &plane.machines);
+        machines.find(|machine| key.kind == Kind::Node && machine.name == key.name)
     }
 
     /// The way of the learner's own request.

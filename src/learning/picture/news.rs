@@ -1,5 +1,5 @@
 //! What has just happened, for the sentence below a lesson's picture. What is wrong is in
-//! [`problem`](crate::problem).
+//! [`symptom`](crate::symptom).
 
 use std::sync::Arc;
 

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use podlab_cluster::{Addon, Cluster, NetworkSpec, is_system_namespace};
 use podlab_engine::SimDuration;
+use podlab_model::well_known::INGRESS_CLASS_ANNOTATION;
 use podlab_model::{Meta, Pod, yaml};
 use podlab_network::Plugin;
 
@@ -209,15 +210,37 @@ pub(crate) fn complete(file: &mut ScenarioFile, written: &Value) {
     if needs_metrics && !cluster.addons.contains(&Addon::MetricsServer) {
         cluster.addons.push(Addon::MetricsServer);
     }
-    let is_balanced = |object: &Value| object["spec"]["type"] == "LoadBalancer";
-    let has_own_pool =
-        spec.manifests.iter().any(|object| object["metadata"]["namespace"] == "metallb-system");
-    if written.get("cluster").is_none() && spec.manifests.iter().any(is_balanced) && !has_own_pool {
-        cluster.addons.push(Addon::Metallb);
+    let has = |is_it: &dyn Fn(&Value) -> bool| spec.manifests.iter().any(is_it);
+    let is_in = |object: &Value, namespace| object["metadata"]["namespace"] == namespace;
+    let controllers = [Addon::IngressNginx, Addon::HaproxyIngress, Addon::Traefik];
+    let needs_controller = has(&|object| object["kind"] == "Ingress")
+        && !has(&|object| object["kind"] == "IngressClass" || is_in(object, "ingress-nginx"))
+        && !controllers.iter().any(|addon| cluster.addons.contains(addon));
+    let is_balanced =
+        written.get("cluster").is_none() && has(&|object| object["spec"]["type"] == "LoadBalancer");
+    let needs_pool =
+        (is_balanced || needs_controller) && !has(&|object| is_in(object, "metallb-system"));
+
+    if needs_controller {
+        cluster.addons.push(Addon::IngressNginx);
+        // An Ingress gets the default class only if that exists first, so it is named here.
+        for ingress in spec.manifests.iter_mut().filter(|object| object["kind"] == "Ingress") {
+            let is_annotated =
+                ingress["metadata"]["annotations"][INGRESS_CLASS_ANNOTATION].is_string();
+            if let Some(fields) =
+                ingress.get_mut("spec").and_then(Value::as_object_mut).filter(|_| !is_annotated)
+            {
+                fields.entry("ingressClassName").or_insert("nginx".into());
+            }
+        }
+    }
+    if needs_pool {
+        if !cluster.addons.contains(&Addon::Metallb) {
+            cluster.addons.push(Addon::Metallb);
+        }
         // After the file's own objects, whose places in the file are known by their indices.
         spec.manifests.extend(assumptions::address_pool());
     }
-
     let has_class = cluster.addons.contains(&Addon::DefaultStorageClass)
         || spec.manifests.iter().any(is_default_class);
     if !has_class {

@@ -60,6 +60,7 @@ pub mod new_nodes;
 pub mod notes;
 mod origins;
 pub mod own_files;
+pub mod own_manifests;
 pub mod pages;
 pub mod paper;
 pub mod pause;

@@ -28,6 +28,7 @@ use super::snapshot::Refusal;
 use super::text::Text;
 use super::{assumptions, catalog, setup_command};
 use super::{host, new_nodes, prelude};
+use crate::assumptions::Correction;
 
 /// How long the control plane gets to come up before the scenario's objects are applied: Raft
 /// elects, leases are taken, nodes register and become Ready.
@@ -103,6 +104,31 @@ impl Scenario {
     pub fn edit(&mut self, change: impl FnOnce(&mut ScenarioSpec)) {
         change(&mut Arc::make_mut(&mut self.file).spec);
         self.forget_derived();
+    }
+
+    /// The same scenario with other corrections of its placeholders. Unlike [`Self::edit`], this
+    /// changes the text too, so that a saved file has them.
+    ///
+    /// # Errors
+    /// When its text is not a scenario that podlab has loaded.
+    pub fn with_workloads(&self, workloads: BTreeMap<String, Correction>) -> Result<Self, String> {
+        let documents = yaml::read(&self.source, &self.text).map_err(|error| error.to_string())?;
+        let mut documents = Vec::from_iter(documents.into_iter().map(|document| document.value));
+        let own = documents
+            .iter_mut()
+            .find(|document| document["kind"] == "Scenario")
+            .and_then(|own| own["spec"].as_object_mut());
+        let spec = own.ok_or_else(|| format!("{} is not a scenario file", self.source))?;
+        if workloads.is_empty() {
+            spec.remove("workloads");
+        } else {
+            spec.insert("workloads".to_owned(), serde_json::json!(workloads));
+        }
+
+        let mut changed = self.clone();
+        changed.text = Vec::from_iter(documents.iter().map(yaml::write)).join("---\n").into();
+        changed.edit(|spec| spec.workloads = workloads);
+        Ok(changed)
     }
 
     fn forget_derived(&mut self) {
@@ -342,6 +368,9 @@ impl Scenario {
         let mut catalogue = Catalogue::built_in()?;
         catalogue.overlay(self.spec().images.iter().map(|image| image.spec.clone()).collect())?;
         catalogue.set_behaviours(&self.spec().behaviours);
+        if self.spec().defaults.is_some() || self.own_manifests().is_some() {
+            catalogue.trust_unlisted_tags();
+        }
         Ok(Arc::new(catalogue))
     }
 
@@ -422,25 +451,9 @@ impl Scenario {
             return Some(error);
         }
 
-        // One by one: a later object may need the namespace or the kind that an earlier one adds.
-        for (index, object) in self.spec().manifests.iter().enumerate() {
-            // A Pod that is created while a new quota is being counted is missed until the next resync.
-            if self.spec().defaults.is_some() && is_late_quota(&self.spec().manifests, index) {
-                cluster.run_until(cluster.now() + SimDuration::from_secs(1));
-            }
-            let (number, text) = (OWN_INVOCATIONS + index as u64, Some(yaml::write(object)));
-            // `apply` refuses an object whose name is generated.
-            let is_nameless = object["metadata"]["name"].is_null()
-                && object["metadata"]["generateName"].is_string();
-            let command = if is_nameless { "create -f -" } else { "apply -f -" };
-            if let Err(refusal) = setup_command::numbered(cluster, number, command, text) {
-                let place = self.place(&format!("/spec/manifests/{index}"));
-                let refusal = refusal.replace("error when creating \"STDIN\": ", "");
-                let secrets = SecretValues::in_text(&yaml::write(object));
-                return Some(format!("{place}: {}", secrets.hide(&refusal)));
-            }
+        if let Err(error) = self.apply_manifests(cluster) {
+            return Some(error);
         }
-
         if let Some(Err(error)) = self.pages().map(|pages| pages::upload(pages, cluster)) {
             return Some(format!("{}: an asset cannot be written: {error}", self.source));
         }
@@ -469,6 +482,54 @@ impl Scenario {
         }
         prelude::play(self, cluster).err()
     }
+
+    /// One by one, since a later object may need the namespace or the kind that an earlier one adds.
+    fn apply_manifests(&self, cluster: &mut Cluster) -> Result<(), String> {
+        let manifests = &self.spec().manifests;
+        let mut refused = Vec::new();
+        for index in 0..manifests.len() {
+            // A Pod that is created while a new quota is being counted is missed until the next resync.
+            if self.spec().defaults.is_some() && is_late_quota(manifests, index) {
+                cluster.run_until(cluster.now() + SimDuration::from_secs(1));
+            }
+            match self.apply_manifest(cluster, index, index) {
+                Err(_) if self.own_manifests().is_some() => refused.push(index),
+                result => result?,
+            }
+        }
+
+        if let Some(own) = self.own_manifests() {
+            // What was refused may have needed something that came later.
+            refused.retain(|index| {
+                self.apply_manifest(cluster, *index, manifests.len() + index).is_err()
+            });
+            own.note_rejections(self, cluster, &refused);
+        }
+        Ok(())
+    }
+
+    /// Each call needs its own `attempt`.
+    fn apply_manifest(
+        &self,
+        cluster: &mut Cluster,
+        index: usize,
+        attempt: usize,
+    ) -> Result<(), String> {
+        let object = &self.spec().manifests[index];
+        // `apply` refuses an object whose name is generated.
+        let is_nameless =
+            object["metadata"]["name"].is_null() && object["metadata"]["generateName"].is_string();
+        let command = if is_nameless { "create -f -" } else { "apply -f -" };
+
+        let number = OWN_INVOCATIONS + attempt as u64;
+        setup_command::numbered(cluster, number, command, Some(yaml::write(object))).map_err(
+            |refusal| {
+                let place = self.place(&format!("/spec/manifests/{index}"));
+                let refusal = refusal.replace("error when creating \"STDIN\": ", "");
+                format!("{place}: {}", SecretValues::in_text(&yaml::write(object)).hide(&refusal))
+            },
+        )
+    }
 }
 
 fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
@@ -496,6 +557,7 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         dns_cache: load.dns_cache.map(|span| span.0).unwrap_or_default(),
         namespace: load.namespace.as_str().into(),
         stand: load_source(load, cluster)?,
+        route: None,
     })
 }
 

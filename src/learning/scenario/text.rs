@@ -108,6 +108,18 @@ impl Text {
         matches!(self, Self::Empty)
     }
 
+    /// The same text, changed in every language.
+    #[must_use]
+    pub fn map(&self, change: impl Fn(&str) -> String) -> Self {
+        match self {
+            Self::Empty => Self::Empty,
+            Self::Plain(text) => Self::Plain(change(text)),
+            Self::ByLanguage(texts) => Self::ByLanguage(
+                texts.iter().map(|(tag, text)| (tag.clone(), change(text))).collect(),
+            ),
+        }
+    }
+
     /// The tags of the languages in which it is written.
     #[must_use]
     pub(crate) fn tags(&self) -> Vec<&str> {

@@ -52,6 +52,8 @@ pub struct Catalogue {
     withheld: Arc<SortedSet<String>>,
     /// Whether registries such as `registry.example.com` have no stand-ins.
     is_like_internet: bool,
+    /// Whether a tag exists if podlab cannot know that it does not.
+    trusts_tags: bool,
     /// The first that applies to a container counts.
     behaviours: Arc<[Arc<Behaviour>]>,
     guests: Arc<Registry>,
@@ -69,6 +71,8 @@ struct Repository {
     pushed: SortedMap<String, Arc<Image>>,
     /// Whether a stand-in is nearer to the truth, and runs in its place where there are stand-ins.
     is_thin: bool,
+    /// Whether a scenario describes it, which then lists all its tags.
+    is_overlaid: bool,
 }
 
 /// A description with its files, which all its tags share.
@@ -188,6 +192,7 @@ impl Catalogue {
             stand_in: None,
             withheld: Arc::default(),
             is_like_internet: false,
+            trusts_tags: false,
             behaviours: Arc::default(),
             node_programs: host::programs(&guests),
             guests: Arc::new(guests),
@@ -305,6 +310,7 @@ impl Catalogue {
             let repository = self.repository_mut(name.name());
             repository.add(&name, &source);
             repository.is_thin = only_asks_for_stand_in;
+            repository.is_overlaid = true;
         }
         Ok(())
     }
@@ -348,15 +354,16 @@ impl Catalogue {
             let margin = if self.stand_in.is_some() { stand_in::FUTURE_RELEASES } else { 0 };
             return repository
                 .described(reference, 0)
-                .or_else(|| repository.described(reference, margin));
+                .or_else(|| repository.described(reference, margin))
+                .or_else(|| self.with_unlisted_tag(repository, reference));
         }
 
         if let Some(repository) = own {
             // Where there are stand-ins, a manifest may name a release that is newer than podlab.
             return match repository.get(reference, 0) {
-                None if self.stand_in.is_some() => {
-                    repository.get(reference, stand_in::FUTURE_RELEASES)
-                }
+                None if self.stand_in.is_some() => repository
+                    .get(reference, stand_in::FUTURE_RELEASES)
+                    .or_else(|| self.with_unlisted_tag(repository, reference)),
                 found => found,
             };
         }
@@ -373,6 +380,35 @@ impl Catalogue {
             return None;
         }
         self.stand_in_for(reference)
+    }
+
+    /// The newest description of a repository, under a tag that it may well have.
+    fn with_unlisted_tag(
+        &self,
+        repository: &Repository,
+        reference: &Reference,
+    ) -> Option<Arc<Image>> {
+        let (tag, source) =
+            (reference.tag.as_deref().unwrap_or("latest"), repository.sources.last()?);
+        let is_described_in_full =
+            repository.is_overlaid || source.spec.name.starts_with("podlab/");
+        let is_plausible = stand_in::is_plausible_tag(tag) && !stand_in::is_meant_to_fail(tag);
+
+        // podlab knows the versions of an official image, but not all their variants.
+        let version = tag.split('-').next().unwrap_or(tag);
+        let has_version = !stand_in::is_official(&reference.name())
+            || source.spec.versions.is_empty()
+            || repository
+                .sources
+                .iter()
+                .any(|own| own.spec.has_tag_by_rule(version, stand_in::FUTURE_RELEASES));
+        (self.trusts_tags && !is_described_in_full && is_plausible && has_version)
+            .then(|| source.image(reference.clone()))
+    }
+
+    /// For the user's own manifests: a tag that podlab does not list may still exist.
+    pub fn trust_unlisted_tags(&mut self) {
+        self.trusts_tags = true;
     }
 
     fn stand_in_for(&self, reference: &Reference) -> Option<Arc<Image>> {

@@ -277,3 +277,9 @@ pub fn is_review(listen: &ListenSpec, body: &[u8]) -> bool {
     const KIND: &[u8] = b"\"AdmissionReview\"";
     listen.admission.as_deref() == Some(RULES) && body.windows(KIND.len()).any(|it| it == KIND)
 }
+
+/// Whether a repository is one of Docker's official images, whose names are few and known.
+#[must_use]
+pub fn is_official(repository: &str) -> bool {
+    repository.starts_with(LIBRARY)
+}

@@ -49,7 +49,7 @@ fn visitors_come_to_a_service_that_is_broken_at_the_start() {
 
 #[test]
 fn a_stand_in_fails_with_the_database_that_its_settings_name() {
-    let course = ["notes calls db (DATABASE_URL)", "test record", "622 of 722"];
+    let course = ["notes calls db (DATABASE_URL)", "test record", "622 more fail"];
     tells("run", &case("database-that-nobody-calls"), 1, &course);
 }
 
@@ -244,10 +244,5 @@ fn the_node_of_a_worker_takes_its_neighbours_along_and_the_conclusion_names_them
         "      containers:",
         "      nodeSelector: {kubernetes.io/hostname: node-2}\n      containers:",
     );
-    tells(
-        "break drain mailer --from",
-        file,
-        0,
-        &["have failed so far", "also takes down db, notes"],
-    );
+    tells("break drain mailer --from", file, 0, &["have failed so far", "(db, notes)"]);
 }

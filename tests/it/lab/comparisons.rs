@@ -13,8 +13,8 @@ use super::{kiosk, lab, open, plan, rehearse, trial};
 use crate::harness::{slow, sweep};
 
 fn compare(cluster: &Cluster, plan: Arc<Plan>) -> Comparison {
-    let baseline = rehearse(cluster, &plan).outcome;
-    Comparison::new(catalog::lab().unwrap(), cluster, plan, baseline).finish()
+    let baseline = rehearse(cluster, &plan);
+    Comparison::new(catalog::lab().unwrap(), cluster, plan, &baseline).finish()
 }
 
 /// `None` for a row that could not be tried.

@@ -134,8 +134,8 @@ fn a_second_failure_costs_what_it_costs_alone_if_the_first_does_not_matter_to_it
 #[test]
 fn no_protection_waits_for_the_rollout_that_an_earlier_failure_blocks() {
     let broken = after("pending");
-    let (plan, baseline) = (plan("sigterm", &broken), account("sigterm", &broken).outcome);
-    let comparison = Comparison::new(catalog::lab().unwrap(), &broken, plan, baseline).finish();
+    let (plan, baseline) = (plan("sigterm", &broken), account("sigterm", &broken));
+    let comparison = Comparison::new(catalog::lab().unwrap(), &broken, plan, &baseline).finish();
 
     assert!(!comparison.alternatives.is_empty());
     for alternative in comparison.alternatives {

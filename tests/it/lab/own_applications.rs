@@ -139,7 +139,8 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 ";
     let output = broken("disk-on-dead-node --from", &site);
     assert!(!output.contains("does not work here"), "{output}");
-    assert!(broken("rollout --from", &site).contains("the Recreate strategy"));
+    let on_cloud = site.replace("spec: {accessModes", "spec: {storageClassName: gp3, accessModes");
+    assert!(broken("rollout --from", &on_cloud).contains("the Recreate strategy"));
 }
 
 #[slow]

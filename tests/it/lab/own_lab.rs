@@ -15,7 +15,7 @@ fn application() -> String {
 }
 
 /// What the plain mode prints for these lines, without its line breaks.
-fn typed(folder: &Path, line: &str, lines: &[&str]) -> String {
+pub(super) fn typed(folder: &Path, line: &str, lines: &[&str]) -> String {
     let mut child = isolated(program())
         .args(line.split(' '))
         .arg("--plain")
@@ -32,7 +32,7 @@ fn typed(folder: &Path, line: &str, lines: &[&str]) -> String {
 }
 
 #[track_caller]
-fn assert_prints(output: &str, facts: &[&str]) {
+pub(super) fn assert_prints(output: &str, facts: &[&str]) {
     for fact in facts {
         assert!(output.contains(fact), "{fact}: {output}");
     }

@@ -149,9 +149,9 @@ fn the_fixes_of_the_failures_that_the_lab_survives_help_a_smaller_cluster() {
 
     for name in ["api-server-down", "etcd-slow", "not-ready", "crash"] {
         let plan = plan(name, run.cluster()).unwrap();
-        let baseline = rehearse(run.cluster(), &plan).outcome;
+        let baseline = rehearse(run.cluster(), &plan);
         let comparison =
-            Comparison::new(run.scenario().clone(), run.cluster(), plan, baseline).finish();
+            Comparison::new(run.scenario().clone(), run.cluster(), plan, &baseline).finish();
 
         assert!(!comparison.alternatives.is_empty(), "{name}");
         for fix in &comparison.alternatives {

@@ -101,9 +101,9 @@ fn sigterm_always_fails_requests_and_never_does_with_its_best_fix() {
     assert!(!failed.contains(&0), "{failed:?}");
 
     let sigterm = plan("sigterm", lab()).unwrap();
-    let baseline = rehearse(lab(), &sigterm).outcome;
+    let baseline = rehearse(lab(), &sigterm);
     let comparison =
-        Comparison::new(catalog::lab().unwrap(), lab(), Arc::clone(&sigterm), baseline).finish();
+        Comparison::new(catalog::lab().unwrap(), lab(), Arc::clone(&sigterm), &baseline).finish();
     let (best, _) = comparison.best().unwrap();
     assert!(best.title.get(Language::English).contains("preStop"));
 

@@ -231,9 +231,13 @@ fn every_fix_against_a_node_failure_is_measured_on_the_same_node() {
 
     let result: Value = output.lines().last().unwrap().parse().expect(&output);
     assert_eq!(result["target"], "node/node-2");
-    for row in
-        result["alternatives"].as_array().unwrap().iter().chain([&result, &result["unchanged"]])
-    {
+    // A fix that changes `site` too may well help.
+    let rows = result["alternatives"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|row| !row["commands"].to_string().contains("deployment/site"));
+    for row in rows.chain([&result, &result["unchanged"]]) {
         assert!(row["requestsLost"].as_u64() > Some(1_000), "{row}");
     }
 }

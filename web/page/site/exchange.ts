@@ -51,7 +51,14 @@ export async function openFolder(folder: Folder) {
   if (files) await openOwn({ type: "openFolder", name: folder.name, files });
 }
 
+/** Also opens text that is pasted at home, if it has manifests or a scenario. */
 export function acceptDrops() {
+  addEventListener("paste", (event) => {
+    const pasted = event.clipboardData?.getData("text/plain") ?? "";
+    if (isClass || lesson.value !== null || !/\bapiVersion\b/.test(pasted)) return;
+    event.preventDefault();
+    openFile(new File([pasted], "pasted.yaml"));
+  });
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     if (!event.dataTransfer?.files[0]) return;

@@ -14,7 +14,7 @@ export function Dialog() {
   return contents && <OpenDialog key={contents.title} contents={contents} />;
 }
 
-function OpenDialog({ contents: { title, filter, rows, remarks, buttons } }: { contents: Contents }) {
+function OpenDialog({ contents: { title, filter, rows, remarks, listing, buttons } }: { contents: Contents }) {
   const element = useRef<HTMLDialogElement>(null);
   // A list keeps its height while it is filtered. The field of a message has no list.
   const isList = useRef(rows.length > 0).current;
@@ -99,6 +99,13 @@ function OpenDialog({ contents: { title, filter, rows, remarks, buttons } }: { c
           <p class={meaning}>{text}</p>
         ))}
       </div>
+      {listing.length > 0 && (
+        <pre class="changes" tabIndex={0}>
+          {listing.map(({ text, meaning }) => (
+            <div class={meaning}>{text}</div>
+          ))}
+        </pre>
+      )}
       {buttons.length > 0 && (
         <div class="buttons">
           {buttons.map((button) => (

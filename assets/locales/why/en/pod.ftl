@@ -50,6 +50,11 @@ request-less = Request { $amount } { $resource }, if that is enough for the prog
 scale-down-neighbour = Scale { $owner } down to { $replicas }.
 scale-to-the-nodes = Add a node, or scale { $owner } down to { $replicas }.
 add-a-node = Add a node, or remove Pods that are not needed.
+requests-add-up = The { $resource } requests of the containers { $containers } add up.
+use-a-larger-node = { $is_shared ->
+    [yes] Remove the request from one container, or use a node with { $wanted } { $resource }.
+   *[no] Lower the request, or use a node with { $wanted } { $resource }.
+}
 pod-host-port-taken = The Pod is Pending: its hostPort { $port } is taken on every node that it may use. On { $node }, { $holder } uses that port.
 pod-affinity-has-no-partner = The Pod is Pending: its podAffinity requires it to run near a Pod with the labels { $selector }, and no such Pod is on any node.
 pod-affinity-partner-elsewhere = The Pod is Pending: its podAffinity requires a node with the same { $key } as a Pod with the labels { $selector }, such as { $partner }. No such node can take it.

@@ -93,6 +93,12 @@ limit-range-bound = { $range } allows { $is_maximum ->
        *[no] request
     } of { $amount }.
 limit-range-violated = { $range } refuses it: { $violations }
+limit-range-storage = { $is_maximum ->
+    [yes] The PVC requests { $amount }, which is more than the { $bound } that { $range } allows.
+   *[no] The PVC requests { $amount }, which is less than the { $bound } that { $range } requires.
+}
+limit-range-units = { $amount } is { $bytes } bytes, and { $bound } is { $bound_bytes }.
+limit-range-request-storage = Request { $amount }.
 limit-range-default-too-low = The container { $container } requests { $request } of { $resource } and has no limit. { $range } gives it the default limit { $limit }, which is less than its request.
 limit-range-keep-within = Keep the requests and limits of the container { $container } within the LimitRange's bounds.
 limit-range-set-limit = Give the container { $container } a limit of its own.

@@ -16,6 +16,21 @@ workload-surplus = { $object } has { $pods ->
        *[other] { $pods } Pods
     }, but its desired count is only { $wanted }.
 workload-zero = { $object } is scaled to 0, so it has no Pods.
+risk-hook-variable = The preStop hook of container { $container } will fail: Kubernetes does not expand `$({ $variable })` in a hook.
+risk-write-value = Write the value of { $variable } into the hook, or let a shell expand it.
+risk-pattern-path = ingress-nginx 1.12 and newer reject { $ingress }: the path { $path } has the type { $kind }, which allows no regular expression.
+risk-use-path-type = Set `pathType: ImplementationSpecific`.
+risk-lost-and-found = On a cloud disk, { $workload } would not start: its database needs an empty directory, and { $path } would contain `lost+found`.
+risk-use-sub-path = { $is_postgres ->
+    [yes] Before the first start, set PGDATA to a subdirectory of the mount.
+   *[no] Before the first start, give the mount a `subPath`.
+}
+risk-shared-disk = On a cloud disk, a Pod of { $workload } may not start: several Pods use the PVC { $claim }, and such a disk attaches to only one node.
+risk-use-stateful-set = Give each Pod its own PVC with a StatefulSet, or use ReadWriteMany storage.
+risk-rollout-disk = On a cloud disk, a rollout of { $workload } may never finish: the new Pod needs the PVC { $claim } while the old one still uses it.
+risk-use-recreate = Use the strategy `Recreate`.
+risk-disk-owner = On a cloud disk, { $workload } could not write to { $path }: it runs as user { $user }, and a new disk belongs to root.
+risk-set-fs-group = Set the Pod's `securityContext.fsGroup` to { $user }.
 workload-scale-up = If it should run, scale it up.
 workload-status-stale = The API still shows { $claimed } of the Pods as ready: it has not noticed yet that a node is gone.
 workload-on-delete = { $old ->

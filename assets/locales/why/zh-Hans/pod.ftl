@@ -37,6 +37,11 @@ request-less = 如果程序够用，改成请求 { $amount } 的 { $resource }�
 scale-down-neighbour = 把 { $owner } 缩容到 { $replicas }。
 scale-to-the-nodes = 加一个节点，或把 { $owner } 缩容到 { $replicas }。
 add-a-node = 加一个节点，或移除不需要的 Pod。
+requests-add-up = 容器 { $containers } 的 { $resource } 请求会相加。
+use-a-larger-node = { $is_shared ->
+    [yes] 从一个容器中删除该请求，或使用有 { $wanted } { $resource } 的节点。
+   *[no] 降低请求，或使用有 { $wanted } { $resource } 的节点。
+}
 pod-host-port-taken = Pod 处于 Pending：在它能用的每个节点上，它的 hostPort { $port } 都已被占用。在 { $node } 上占用该端口的是 { $holder }。
 pod-affinity-has-no-partner = Pod 处于 Pending：它的 podAffinity 要求它靠近带有标签 { $selector } 的 Pod，但任何节点上都没有这样的 Pod。
 pod-affinity-partner-elsewhere = Pod 处于 Pending：它的 podAffinity 要求它和带有标签 { $selector } 的 Pod（例如 { $partner }）在同一个 { $key }，但那里没有节点能接收它。

@@ -83,6 +83,12 @@ limit-range-bound = { $range } 规定每个容器的 { $resource } { $is_maximum
        *[no] 资源请求
     }是 { $amount }。
 limit-range-violated = { $range } 拒绝了它：{ $violations }
+limit-range-storage = { $is_maximum ->
+    [yes] PVC 请求 { $amount }，超过 { $range } 允许的 { $bound }。
+   *[no] PVC 请求 { $amount }，少于 { $range } 要求的 { $bound }。
+}
+limit-range-units = { $amount } 是 { $bytes } 字节，{ $bound } 是 { $bound_bytes } 字节。
+limit-range-request-storage = 请求 { $amount }。
 limit-range-default-too-low = 容器 { $container } 的 { $resource } 资源请求是 { $request }，没有设置限制。{ $range } 给它的默认限制是 { $limit }，比资源请求还小。
 limit-range-keep-within = 把容器 { $container } 的资源改到范围之内。
 limit-range-set-limit = 给容器 { $container } 写上自己的限制。

@@ -3,6 +3,21 @@ workload-only-looks-ready = { $object } 的 Pod 都算作就绪，但其中有�
 workload-short = { $object } 需要 { $wanted } 个 Pod，就绪的有 { $ready } 个。
 workload-surplus = { $object } 有 { $pods } 个 Pod，但只需要 { $wanted } 个。
 workload-zero = { $object } 被缩到 0，所以没有 Pod。
+risk-hook-variable = 容器 { $container } 的 preStop 钩子会失败：Kubernetes 不会在钩子中展开 `$({ $variable })`。
+risk-write-value = 把 { $variable } 的值直接写进钩子，或让 shell 展开它。
+risk-pattern-path = ingress-nginx 1.12 及更新版本会拒绝 { $ingress }：路径 { $path } 的类型是 { $kind }，不允许正则表达式。
+risk-use-path-type = 设置 `pathType: ImplementationSpecific`。
+risk-lost-and-found = 在云盘上 { $workload } 无法启动：数据库需要空目录，而 { $path } 会包含 `lost+found`。
+risk-use-sub-path = { $is_postgres ->
+    [yes] 在首次启动前，把 PGDATA 设为挂载点的子目录。
+   *[no] 在首次启动前，为挂载设置 `subPath`。
+}
+risk-shared-disk = 在云盘上 { $workload } 的 Pod 可能无法启动：多个 Pod 使用 PVC { $claim }，而云盘只能挂接到一个节点。
+risk-use-stateful-set = 用 StatefulSet 为每个 Pod 提供自己的 PVC，或使用 ReadWriteMany 存储。
+risk-rollout-disk = 在云盘上 { $workload } 的滚动更新可能永远无法完成：旧 Pod 还在使用 PVC { $claim } 时，新 Pod 就需要它。
+risk-use-recreate = 使用 `Recreate` 策略。
+risk-disk-owner = 在云盘上 { $workload } 无法写入 { $path }：它以用户 { $user } 运行，而新磁盘属于 root。
+risk-set-fs-group = 把 Pod 的 `securityContext.fsGroup` 设为 { $user }。
 workload-scale-up = 如果它应该运行，就调高副本数。
 workload-status-stale = API 仍显示 { $claimed } 个 Pod 就绪：它还没发现有节点不见了。
 workload-on-delete = { $object } 有 { $old } 个 Pod 还是旧模板。更新策略是 OnDelete，Pod 要等你删除才会被换掉。

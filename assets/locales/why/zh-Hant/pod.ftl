@@ -37,6 +37,11 @@ request-less = 如果程式夠用，改成請求 { $amount } 的 { $resource }�
 scale-down-neighbour = 把 { $owner } 縮減到 { $replicas }。
 scale-to-the-nodes = 加一個節點，或把 { $owner } 縮減到 { $replicas }。
 add-a-node = 加一個節點，或移除不需要的 Pod。
+requests-add-up = 容器 { $containers } 的 { $resource } 請求會相加。
+use-a-larger-node = { $is_shared ->
+    [yes] 從一個容器移除該請求，或使用有 { $wanted } { $resource } 的節點。
+   *[no] 降低請求，或使用有 { $wanted } { $resource } 的節點。
+}
 pod-host-port-taken = Pod 處於 Pending：在它能用的每個節點上，它的 hostPort { $port } 都已被佔用。在 { $node } 上佔用該連接埠的是 { $holder }。
 pod-affinity-has-no-partner = Pod 處於 Pending：它的 podAffinity 要求它靠近帶有標籤 { $selector } 的 Pod，但任何節點上都沒有這樣的 Pod。
 pod-affinity-partner-elsewhere = Pod 處於 Pending：它的 podAffinity 要求它和帶有標籤 { $selector } 的 Pod（例如 { $partner }）在同一個 { $key }，但那裡沒有節點能收它。

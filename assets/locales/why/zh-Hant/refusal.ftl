@@ -83,6 +83,12 @@ limit-range-bound = { $range } 規定每個容器的 { $resource } { $is_maximum
        *[no] 資源請求
     }是 { $amount }。
 limit-range-violated = { $range } 拒絕了它：{ $violations }
+limit-range-storage = { $is_maximum ->
+    [yes] PVC 請求 { $amount }，超過 { $range } 允許的 { $bound }。
+   *[no] PVC 請求 { $amount }，少於 { $range } 要求的 { $bound }。
+}
+limit-range-units = { $amount } 是 { $bytes } 位元組，{ $bound } 是 { $bound_bytes } 位元組。
+limit-range-request-storage = 請求 { $amount }。
 limit-range-default-too-low = 容器 { $container } 的 { $resource } 資源請求是 { $request }，沒有設定限制。{ $range } 給它的預設限制是 { $limit }，比資源請求還小。
 limit-range-keep-within = 把容器 { $container } 的資源改到範圍之內。
 limit-range-set-limit = 給容器 { $container } 寫上自己的限制。

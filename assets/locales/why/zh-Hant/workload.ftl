@@ -3,6 +3,21 @@ workload-only-looks-ready = { $object } 的 Pod 都算是就緒，但其中有�
 workload-short = { $object } 需要 { $wanted } 個 Pod，就緒的有 { $ready } 個。
 workload-surplus = { $object } 有 { $pods } 個 Pod，但只需要 { $wanted } 個。
 workload-zero = { $object } 被縮到 0，所以沒有 Pod。
+risk-hook-variable = 容器 { $container } 的 preStop 會失敗：Kubernetes 不會在其中展開 `$({ $variable })`。
+risk-write-value = 把 { $variable } 的值直接寫進去，或讓 shell 展開它。
+risk-pattern-path = ingress-nginx 1.12 及更新版本會拒絕 { $ingress }：路徑 { $path } 的類型是 { $kind }，不允許正規表示式。
+risk-use-path-type = 設定 `pathType: ImplementationSpecific`。
+risk-lost-and-found = 在雲端磁碟上 { $workload } 無法啟動：資料庫需要空目錄，而 { $path } 會包含 `lost+found`。
+risk-use-sub-path = { $is_postgres ->
+    [yes] 在首次啟動前，把 PGDATA 設為掛載點的子目錄。
+   *[no] 在首次啟動前，為掛載設定 `subPath`。
+}
+risk-shared-disk = 在雲端磁碟上 { $workload } 的 Pod 可能無法啟動：多個 Pod 使用 PVC { $claim }，而雲端磁碟只能連接到一個節點。
+risk-use-stateful-set = 用 StatefulSet 為每個 Pod 提供自己的 PVC，或使用 ReadWriteMany 儲存。
+risk-rollout-disk = 在雲端磁碟上 { $workload } 的滾動更新可能永遠無法完成：舊 Pod 還在使用 PVC { $claim } 時，新 Pod 就需要它。
+risk-use-recreate = 使用 `Recreate` 策略。
+risk-disk-owner = 在雲端磁碟上 { $workload } 無法寫入 { $path }：它以使用者 { $user } 執行，而新磁碟屬於 root。
+risk-set-fs-group = 把 Pod 的 `securityContext.fsGroup` 設為 { $user }。
 workload-scale-up = 如果它應該執行，就調高副本數。
 workload-status-stale = API 仍顯示 { $claimed } 個 Pod 就緒：它還沒發現有節點不見了。
 workload-on-delete = { $object } 有 { $old } 個 Pod 還是舊範本。更新策略是 OnDelete，Pod 要等你刪除才會被換掉。

@@ -49,7 +49,10 @@ pub enum CauseDetail {
     },
     PreStopStarted,
     PreStopEnded,
-    PreStopFailed,
+    /// With the error that the kubelet logs.
+    PreStopFailed {
+        error: String,
+    },
     /// The grace period was over before the preStop hook.
     PreStopCutShort {
         grace_seconds: u64,
@@ -90,7 +93,7 @@ impl CauseDetail {
             Self::ContainerStopping { .. } => "stop container",
             Self::PreStopStarted => "run preStop",
             Self::PreStopEnded => Self::PRE_STOP_ENDED,
-            Self::PreStopFailed => Self::PRE_STOP_FAILED,
+            Self::PreStopFailed { .. } => Self::PRE_STOP_FAILED,
             Self::PreStopCutShort { .. } => "preStop cut short",
             Self::ContainerExited { .. } => "container exited",
             Self::RemovedFromApi => "remove from API",
@@ -121,8 +124,8 @@ impl fmt::Display for CauseDetail {
             | Self::Evicted
             | Self::LeaseRenewed
             | Self::NodeStatusRepeated
-            | Self::PreStopEnded
-            | Self::PreStopFailed => Ok(()),
+            | Self::PreStopEnded => Ok(()),
+            Self::PreStopFailed { error } => f.write_str(error),
         }
     }
 }

@@ -79,7 +79,7 @@ impl<'a> Killer<'a> {
         scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopStarted);
         let requester = Requester::Hook(self.number, slot);
         let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
-            self.pre_stop_failed(slot, scope);
+            self.pre_stop_failed(slot, "its container is gone, or has no such port", scope);
             return;
         };
 
@@ -105,16 +105,20 @@ impl<'a> Killer<'a> {
                 scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopEnded);
                 self.signal_or_wait(slot, scope);
             }
-            (HookResult::Failed { .. }, true) => self.pre_stop_failed(slot, scope),
+            (HookResult::Failed { error, .. }, true) => {
+                self.pre_stop_failed(slot, error.trim(), scope)
+            }
             // A hook that has outlasted the grace period runs on, usually until its container ends.
             (HookResult::Failed { .. }, false) => self.report_failed_hook(slot, scope),
             (HookResult::Done, false) => {}
         }
     }
 
-    fn pre_stop_failed(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+    fn pre_stop_failed(&mut self, slot: usize, error: &str, scope: &mut Scope<'_, '_>) {
         self.report_failed_hook(slot, scope);
-        scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopFailed);
+        scope
+            .ctx
+            .record_detail(self.path(slot), CauseDetail::PreStopFailed { error: error.to_owned() });
         self.signal_or_wait(slot, scope);
     }
 

@@ -25,6 +25,7 @@ pub struct Load {
     throttled: u64,
     retried: u64,
     last_failure: Option<(SimTime, Outcome)>,
+    last_certain_failure: Option<(SimTime, Outcome)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -71,6 +72,7 @@ impl Load {
             throttled: 0,
             retried: 0,
             last_failure: None,
+            last_certain_failure: None,
         }
     }
 
@@ -136,7 +138,7 @@ impl Load {
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
         self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);
-        if outcome.is_response() {
+        if outcome.is_response() && outcome != Outcome::AssumedCall {
             self.latency.record(now.since(attempt.first_sent_at), weight);
         }
         if outcome == Outcome::Ok {
@@ -144,6 +146,9 @@ impl Load {
             *self.answer_times.entry(millis).or_default() += u64::from(weight);
         } else {
             self.last_failure = Some((now, outcome));
+        }
+        if outcome.is_certain_loss() {
+            self.last_certain_failure = self.last_failure;
         }
         NextAction::Done
     }
@@ -231,6 +236,12 @@ impl Load {
     #[must_use]
     pub fn last_failure(&self) -> Option<(SimTime, Outcome)> {
         self.last_failure
+    }
+
+    /// The same without the requests that failed only through an assumed call.
+    #[must_use]
+    pub fn last_certain_failure(&self) -> Option<(SimTime, Outcome)> {
+        self.last_certain_failure
     }
 
     /// A latency percentile, measured from the first attempt to the response.

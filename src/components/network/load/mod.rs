@@ -11,4 +11,4 @@ pub mod spec;
 pub use client::{Connection, Load, NextAction};
 pub use latency::Latency;
 pub use outcome::{LoadStats, Outcome};
-pub use spec::{LoadSource, LoadSpec};
+pub use spec::{LoadRoute, LoadSource, LoadSpec};

@@ -18,11 +18,13 @@ pub enum Outcome {
     Denied,
     /// The server's certificate was missing, expired or for another host.
     Untrusted,
+    /// An error response, only because a call failed that podlab assumes a placeholder makes.
+    AssumedCall,
 }
 
 impl Outcome {
     /// All outcomes, good to bad.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Ok,
         Self::Wrong,
         Self::NoName,
@@ -31,6 +33,7 @@ impl Outcome {
         Self::TimedOut,
         Self::Denied,
         Self::Untrusted,
+        Self::AssumedCall,
     ];
 
     /// The name used in goals and screens.
@@ -45,20 +48,27 @@ impl Outcome {
             Self::TimedOut => "timed out",
             Self::Denied => "denied",
             Self::Untrusted => "untrusted",
+            Self::AssumedCall => "assumed call",
         }
     }
 
     /// Whether an HTTP response arrived.
     #[must_use]
     pub(crate) fn is_response(self) -> bool {
-        matches!(self, Self::Ok | Self::Wrong)
+        matches!(self, Self::Ok | Self::Wrong | Self::AssumedCall)
+    }
+
+    /// Whether the request failed whatever podlab has assumed.
+    #[must_use]
+    pub fn is_certain_loss(self) -> bool {
+        !matches!(self, Self::Ok | Self::AssumedCall)
     }
 }
 
 /// Counts by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LoadStats {
-    counts: [u64; 8],
+    counts: [u64; Outcome::ALL.len()],
 }
 
 impl LoadStats {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
+use podlab_model::ObjectKey;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadSpec {
@@ -32,6 +33,15 @@ pub struct LoadSpec {
     pub namespace: Arc<str>,
     /// Where the requests come from.
     pub stand: LoadSource,
+    /// Set for a client that podlab has derived from the manifests.
+    pub route: Option<LoadRoute>,
+}
+
+/// The way into an application for which a client's requests are meant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LoadRoute {
+    pub service: ObjectKey,
+    pub ingress: Option<ObjectKey>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,6 +72,7 @@ impl Default for LoadSpec {
             dns_cache: SimDuration::ZERO,
             namespace: "default".into(),
             stand: LoadSource::Outside,
+            route: None,
         }
     }
 }

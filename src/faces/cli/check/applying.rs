@@ -6,8 +6,10 @@ use podlab_app::why::{Reader, row};
 use podlab_engine::SortedSet;
 use podlab_explain::diagnosis::{Overwritten, Slip};
 use podlab_import::as_written::{Preparation, Way};
+use podlab_scenario::own_manifests::Rejection;
+use serde_json::Value;
 
-use super::item::{Item, Limits, Severity, Status};
+use super::item::{Item, Limits, Problem, Severity, Status};
 use crate::applied_folder::{Applied, AppliedFolder, NO_SUCH_KIND, is_success};
 
 /// Such a warning names a limit of podlab. A real server would not send it.
@@ -68,12 +70,61 @@ pub(super) fn commands(
         }
         // A refusal has slips of its own, which may be these.
         let is_refused = item.has(Severity::Error);
-        items.push(item.saying(warnings));
+        let rejections =
+            if is_refused { rejections(folder, applied, &item, locale) } else { Vec::new() };
+        if rejections.is_empty() {
+            items.push(item.saying(warnings));
+        } else {
+            let first = items.len();
+            items.extend(rejections);
+            items[first].lines.extend(warnings);
+        }
 
         let lost = folder.way.overwritten(&applied.source).filter(|_| !is_refused);
         items.extend(lost.map(|it| overwritten(folder, it, locale)));
     }
     items
+}
+
+/// One item for each object of a plain file that the API server has rejected, as `run` lists them.
+fn rejections(
+    folder: &AppliedFolder<'_>,
+    applied: &Applied,
+    refused: &Item,
+    locale: &Locale,
+) -> Vec<Item> {
+    if !applied.source.is_file() {
+        return Vec::new();
+    }
+    let is_skipped = |object: &Value| folder.way.lacks_kind_of(object);
+    let all = Rejection::all_in(folder.run.cluster(), applied.source.path(), &is_skipped);
+    let is_single = all.len() == 1;
+
+    let item = |rejection: Rejection| {
+        let mut lines = if is_single {
+            Vec::from_iter(applied.errors().into_iter().map(str::to_owned))
+        } else {
+            vec![rejection.message.clone()]
+        };
+        lines.extend(notes(folder, &rejection.slips, locale));
+        if let Some(found) = &rejection.diagnosis {
+            let findings = [&found.cause().finding].into_iter().chain(&found.notes);
+            lines.extend(
+                findings
+                    .chain(found.remedies.first().map(|remedy| &remedy.advice))
+                    .map(|finding| locale.finding(finding)),
+            );
+        }
+
+        let cause = format!("{} {}", rejection.place, rejection.name());
+        let status = if is_single {
+            refused.status.clone()
+        } else {
+            Status::Found(Problem { severity: Severity::Error, cause })
+        };
+        Item { status, lines, place: Some(rejection.place), ..refused.clone() }
+    };
+    all.into_iter().map(item).collect()
 }
 
 fn overwritten(folder: &AppliedFolder<'_>, lost: &Overwritten, locale: &Locale) -> Item {

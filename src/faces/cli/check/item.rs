@@ -2,17 +2,12 @@
 
 use serde::Serialize;
 
+use podlab_app::locale::Locale;
+use podlab_app::outcome::problem;
 use podlab_engine::SortedSet;
-use podlab_explain::diagnosis::{Aspect, Guess, Message, Value};
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) enum Severity {
-    /// It would fail on a real cluster.
-    Error,
-    /// It works but is hardly meant, or it rests on a guess about what an image does.
-    Warning,
-}
+use podlab_explain::diagnosis::{Guess, Message, Place};
+use podlab_lab::problems::Doubt;
+pub(super) use podlab_lab::problems::Severity;
 
 /// Items that agree in this are one problem.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,12 +39,6 @@ pub(super) struct Item {
     pub(super) lines: Vec<String>,
     pub(super) place: Option<Place>,
     pub(super) guess: Option<Guess>,
-}
-
-#[derive(Clone, Serialize)]
-pub(super) struct Place {
-    file: String,
-    line: i64,
 }
 
 #[derive(Clone, Copy)]
@@ -124,32 +113,12 @@ impl Item {
 
     /// Takes its place from the first finding that names a line of a file.
     pub(super) fn at<'m>(self, findings: impl IntoIterator<Item = &'m Message>) -> Self {
-        let place = findings.into_iter().find_map(|finding| {
-            let value = |name| finding.values.iter().find(|(own, _)| *own == name);
-            match (&value("file")?.1, &value("line")?.1) {
-                (Value::Text(file), Value::Number(line)) => {
-                    Some(Place { file: file.clone(), line: *line })
-                }
-                _ => None,
-            }
-        });
-        Self { place, ..self }
+        Self { place: findings.into_iter().find_map(Message::place), ..self }
     }
 
-    pub(super) fn resting_on(self, guess: Guess) -> Self {
-        let image = &guess.image;
-        let doubt = match guess.about {
-            Aspect::Existence => format!("podlab does not query registries, so {image} may exist"),
-            Aspect::Memory => format!("podlab only estimates the memory that {image} needs"),
-            Aspect::StartTime => format!("podlab only estimates how long {image} takes to start"),
-            Aspect::Ports => format!("podlab does not know all the ports that {image} listens on"),
-            Aspect::Files => {
-                format!("podlab does not know all the files that {image} contains or creates")
-            }
-            Aspect::Program => format!("podlab does not run the real program in {image}"),
-            Aspect::Answers => "the real servers that it calls may respond differently".to_owned(),
-        };
-        Self { guess: Some(guess), ..self }.saying([format!("This is a guess: {doubt}.")])
+    pub(super) fn resting_on(self, guess: Guess, locale: &Locale) -> Self {
+        let doubt = problem::doubt(locale, &Doubt::Guess(guess.clone()));
+        Self { guess: Some(guess), ..self }.saying([doubt])
     }
 
     /// Makes a note of what podlab cannot try. A problem stays one.

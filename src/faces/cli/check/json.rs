@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_explain::diagnosis::Aspect;
+use podlab_app::outcome::problem::aspect_name;
 
 use super::item::{Item, Limits, Outcome, Section, Severity, Status, Step, Tally};
 
@@ -44,29 +44,21 @@ fn item(step: Step, item: &Item) -> Value {
     };
     let status = match &item.status {
         Status::Passed => json!("ok"),
-        Status::Found(problem) => json!(problem.severity),
+        Status::Found(problem) => json!(problem.severity.name()),
         Status::Untried | Status::Blocked => json!("untried"),
         Status::Noted => json!("note"),
         Status::LeftOut => json!("left-out"),
     };
-    let guess = item.guess.as_ref().map(|guess| {
-        let about = match guess.about {
-            Aspect::Existence => "existence",
-            Aspect::Memory => "memory",
-            Aspect::StartTime => "start-time",
-            Aspect::Ports => "ports",
-            Aspect::Files => "files",
-            Aspect::Program => "program",
-            Aspect::Answers => "answers",
-        };
-        json!({"image": guess.image, "about": about})
-    });
+    let guess = item
+        .guess
+        .as_ref()
+        .map(|guess| json!({"image": guess.image, "about": aspect_name(guess.about)}));
     json!({
         "step": step,
         "subject": item.what,
         "status": status,
         "reason": item.reason,
-        "place": item.place,
+        "place": item.place.as_ref().map(|place| json!({"file": place.file, "line": place.line})),
         "guess": guess,
         "details": Vec::from_iter(item.lines.iter().flat_map(|it| it.lines())),
     })

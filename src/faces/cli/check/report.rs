@@ -12,12 +12,12 @@ Assumed:
   It enforces NetworkPolicies. It has metrics-server, the default StorageClass standard, the default IngressClass
   nginx, and addresses for LoadBalancers. It has nothing else that is not in your files.";
 const UNCHECKED: &str = "\
-  No requests were sent through Ingresses, or from one workload to another, except by the programs themselves.";
+No requests were sent to Ingress paths that need a login, or to Services that do not speak HTTP.";
 const OF_STAND_INS: &str = "\
   A placeholder responds on the ports that its container declares or probes, and passes every probe.
   podlab therefore cannot verify that these images exist, that their commands, ports, probe paths,
-  variables, mounted files, memory limits and permissions are correct, or that they can resolve and
-  reach the Services that they call.";
+  variables, mounted files, memory limits and permissions are correct, or that they can reach
+  Services that their settings do not name.";
 
 pub(super) struct Report<'o> {
     pub(super) out: &'o mut dyn Write,
@@ -169,7 +169,7 @@ fn sign(status: &Status) -> &'static str {
     match status {
         Status::Passed => "ok  ",
         Status::Found(Problem { severity: Severity::Error, .. }) => "FAIL",
-        Status::Found(Problem { severity: Severity::Warning, .. }) => "warn",
+        Status::Found(_) => "warn",
         Status::Noted => "note",
         Status::Untried | Status::Blocked | Status::LeftOut => "--  ",
     }

@@ -1,50 +1,25 @@
 //! Tries what has been applied: its start, what does not start by itself, restarts and drains.
 
-use std::net::Ipv4Addr;
-
 use serde_json::json;
 
 use podlab_app::locale::Locale;
+use podlab_app::outcome::problem as words;
 use podlab_app::why::Reader;
 use podlab_engine::SimDuration;
-use podlab_explain::diagnosis::{
-    self, Aspect, Culprit, Diagnosis, Guess, Health, Message, Subject, Value,
-};
-use podlab_import::as_written::{Absence, Need, WAIT_MAX, Way, execute, has_placeholder};
+use podlab_explain::diagnosis::{self, Aspect, Diagnosis, Guess, Health, Message, Subject};
+use podlab_import::as_written::{Need, WAIT_MAX, execute};
 use podlab_lab::Secrets;
+use podlab_lab::problems::{self, Doubt, Problem, Severity, is_outside};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_scenario::Run;
 use podlab_session::quoted;
 
 use super::item::{Item, Limits, Section, Status, Step};
 use super::keeping;
-use crate::applied_folder::{AppliedFolder, WORKLOADS, cause_of};
+use crate::applied_folder::{AppliedFolder, WORKLOADS};
 
 /// A drain is tried for what blocks it, and not for how long a program takes to end.
 const DRAIN_GRACE_SECONDS: u32 = 60;
-/// The ids of findings about a DaemonSet that is for other nodes. It does no harm.
-const WITHOUT_NODES: [&str; 3] =
-    ["daemon-set-no-label", "daemon-set-no-match", "daemon-set-tainted"];
-/// The ids of findings about machines, drivers and controllers, which manifests do not bring along.
-const ABOUT_SURROUNDINGS: [&str; 12] = [
-    "autoscaler-no-adapter",
-    "class-unknown-provisioner",
-    "claim-access-unsupported",
-    "driver-not-installed",
-    "ingress-class-foreign",
-    "job-managed-elsewhere",
-    "pod-resource-not-offered",
-    "volume-disk-missing",
-    "volume-local-path-missing",
-    "volume-path-missing",
-    "volume-server-silent",
-    "volume-type-not-modelled",
-];
-
-/// Common ends of names on the internet. Those of countries are known by their two letters.
-const TOP_LEVEL_DOMAINS: &str = "app biz cloud com dev edu example gov info net org tech xyz";
-/// Two letters that are more likely a namespace than a country.
-const SHORT_NAMESPACES: [&str; 4] = ["ci", "db", "ns", "qa"];
 
 pub(super) struct Trials<'a> {
     pub(super) folder: AppliedFolder<'a>,
@@ -96,6 +71,26 @@ impl Trials<'_> {
 
         let restarts = Section { step: Step::Restart, items: self.restarts() };
         let drains = Section { step: Step::Drain, items: self.drains() };
+
+        // A trial has shown that what was only a risk at the start does fail.
+        let failed = Vec::from_iter(
+            restarts
+                .items
+                .iter()
+                .chain(&drains.items)
+                .filter(|item| item.has(Severity::Error))
+                .filter_map(Item::problem),
+        );
+        let is_proved = |item: &Item| {
+            item.has(Severity::Warning)
+                && failed
+                    .iter()
+                    .any(|later| Some(&later.cause) == item.problem().map(|own| &own.cause))
+        };
+        sections[0].items.retain(|item| !is_proved(item));
+        if sections[0].items.is_empty() {
+            sections[0].items.push(self.all_started());
+        }
         sections.into_iter().chain([kept, restarts, drains]).collect()
     }
 
@@ -125,7 +120,7 @@ impl Trials<'_> {
         // Later trials see the cluster as the files have left it.
         let mut woken = self.folder.clone();
         let sections = [
-            Section { step: Step::Start { seconds }, items: self.start(&dormant) },
+            Section { step: Step::Start { seconds }, items: self.start() },
             Section { step: Step::Wake, items: self.wake(&dormant, &mut woken) },
         ];
         let secrets = self.secrets(&woken.run);
@@ -140,37 +135,53 @@ impl Trials<'_> {
         self.folder.objects(&kinds).iter().filter_map(Dormant::of).collect()
     }
 
-    fn start(&self, dormant: &[Dormant]) -> Vec<Item> {
+    fn start(&self) -> Vec<Item> {
         let run = &self.folder.run;
         let mut items = Vec::from_iter(self.folder.way.custom_workloads().map(|name| {
             Item::new(format!("{name} needs its operator to start Pods"), Status::Untried)
         }));
 
-        for problem in self.folder.problems() {
-            let is_on_purpose = matches!(
-                problem.root.as_ref().map(|root| &root.culprit),
-                Some(Culprit::Field(field)) if matches!(&*field.pointer, "/spec/suspend" | "/spec/replicas" | "/spec/paused")
-                    && dormant.iter().any(|it| it.subject.key() == Some(&field.object))
+        let visited = match self.folder.with_visitors() {
+            Ok(cluster) => cluster,
+            Err(error) => return vec![Item::new(error.to_string(), Status::Untried)],
+        };
+        let mut told = Vec::new();
+        for problem in &problems::in_cluster(&visited, self.folder.own_manifests()) {
+            let subject = problem
+                .subject(run.cluster())
+                .expect("mistakes in files are reported when they are applied");
+            let found = problem.explanation(&visited).expect("it has a subject");
+            let item = self.item(name_of(&subject), run, problem, &found);
+            items.push(if is_scheduled(&subject, run) { item.excused() } else { item });
+            told.extend(
+                [problem]
+                    .into_iter()
+                    .chain(&problem.alike)
+                    .filter_map(|problem| problem.subject(&visited)),
             );
-            // A Service without Pods is a problem all the same.
-            let symptom = &problem.symptom().subject;
-            if !is_on_purpose || dormant.iter().all(|it| it.subject != *symptom) {
-                let item = self.judge(name_of(symptom), run, symptom);
-                items.push(if is_scheduled(symptom, run) { item.excused() } else { item });
-            }
         }
-        items.extend(
-            self.folder.open_jobs().iter().map(|job| Self::not_ended(&name_of(job), run, job)),
-        );
+
+        let unfinished =
+            self.folder.unfinished().into_iter().map(|found| found.symptom().subject.clone());
+        let unfinished =
+            unfinished.chain(self.folder.open_jobs()).filter(|subject| !told.contains(subject));
+        items.extend(unfinished.map(|subject| self.not_ended(&name_of(&subject), run, &subject)));
+
         if items.is_empty() {
-            let what = if self.is_incomplete {
+            items.push(self.all_started());
+        }
+        items
+    }
+
+    fn all_started(&self) -> Item {
+        Item::new(
+            if self.is_incomplete {
                 "what was accepted has started"
             } else {
                 "everything has started"
-            };
-            items.push(Item::new(what, Status::Passed));
-        }
-        items
+            },
+            Status::Passed,
+        )
     }
 
     fn wake(&self, dormant: &[Dormant], woken: &mut AppliedFolder<'_>) -> Vec<Item> {
@@ -192,7 +203,7 @@ impl Trials<'_> {
                     if found.health == Health::Progressing
                         || woken.open_jobs().contains(&one.started) =>
                 {
-                    Self::not_ended(&name, &woken.run, &one.started)
+                    self.not_ended(&name, &woken.run, &one.started)
                 }
                 Ok(_) => Item::new(name, Status::Passed),
             }
@@ -211,11 +222,12 @@ impl Trials<'_> {
             if dormant.iter().any(|it| it.subject == subject) {
                 continue;
             }
-            let (found, guess) = diagnosis::diagnose_with_guess(run.cluster(), &subject);
-            if found.health != Health::Healthy {
+            if diagnosis::diagnose(run.cluster(), &subject).health != Health::Healthy {
                 // A warning alone does not keep the check from passing.
-                let is_excused =
-                    guess.is_some() || WITHOUT_NODES.contains(&found.cause().finding.id);
+                let is_excused = matches!(
+                    self.problem_of(&run, &subject).doubt,
+                    Some(Doubt::Guess(_) | Doubt::OtherNodes)
+                );
                 let status = if is_excused { Status::Noted } else { Status::Blocked };
                 items.push(Item::new(format!("{name} is not healthy to begin with"), status));
                 continue;
@@ -262,7 +274,7 @@ impl Trials<'_> {
         // A rollout may just take longer than podlab waits.
         let mut item = match diagnosis::diagnose(run.cluster(), subject).health {
             Health::Progressing if *subject != Subject::Refusal => {
-                Self::not_ended(&what, run, subject)
+                self.not_ended(&what, run, subject)
             }
             _ => self.judge(what, run, subject),
         };
@@ -270,85 +282,105 @@ impl Trials<'_> {
         item
     }
 
-    /// Tells a mistake in the files from the result of another one, and from what podlab lacks.
     fn judge(&self, what: String, run: &Run, subject: &Subject) -> Item {
-        let cluster = run.cluster();
-        let (problem, guess) = &diagnosis::diagnose_with_guess(cluster, subject);
-        if let Some(need) = Need::behind(problem, cluster) {
-            match self.folder.way.absence_of(&need) {
-                Some(Absence::LeftTo(maker)) => {
-                    let why =
-                        format!("It needs {need}, which an operator would create for {maker}.");
-                    return Item::new(what, Status::Untried).saying([why]);
-                }
-                Some(Absence::NotRunning) if self.is_incomplete => {
-                    return Item::new(
-                        format!("{what} needs {need}, which could not be applied"),
-                        Status::Blocked,
-                    );
-                }
-                Some(Absence::NotRunning) | None => {}
+        let problem = self.problem_of(run, subject);
+        self.item(what, run, &problem, problem.diagnosis().expect("it was made of one"))
+    }
+
+    fn problem_of(&self, run: &Run, subject: &Subject) -> Problem {
+        let (found, guess) = diagnosis::diagnose_with_guess(run.cluster(), subject);
+        Problem::diagnosed(run.cluster(), self.folder.own_manifests(), found, guess)
+    }
+
+    /// What podlab lacks is not a finding, but something that it could not try.
+    fn item(&self, what: String, run: &Run, problem: &Problem, found: &Diagnosis) -> Item {
+        let need = Need::behind(found, run.cluster())
+            .filter(|need| self.is_incomplete && self.folder.way.defines(need));
+        let cause = || self.sentence(run, &found.cause().finding);
+        let said = |doubt| self.secrets(run).hide(&words::doubt(self.locale, doubt));
+
+        match (&problem.doubt, need) {
+            (Some(doubt @ Doubt::Operator { .. }), _) => {
+                Item::new(what, Status::Untried).saying([said(doubt)])
             }
-        }
-
-        let cause = problem.cause();
-        let object = cause.subject.key().and_then(|key| cluster.object(key));
-        let is_foreign = object.is_some_and(|it| Way::is_for_other_controller(&it.to_value()));
-
-        let reruns = reruns_of_job(problem, run).unwrap_or_default();
-        let causes = reruns.iter().map(|(it, _)| &it.cause().finding);
-        let does_no_harm = !reruns.is_empty() || cause.finding.id == "service-alias-dangles";
-        let outside = [&cause.finding].into_iter().chain(causes).find(|it| is_outside(it));
-
-        if let Some(call) = outside.filter(|_| does_no_harm) {
-            let why = [self.sentence(run, call), "podlab has no internet access.".to_owned()];
-            Item::new(what, Status::Noted).saying(why)
-        } else if let Some(blank) = blank_behind(problem, run) {
-            let blank = self.secrets(run).hide(&blank);
-            Item::new(what, Status::Untried)
-                .saying([format!("{blank:?} has to be filled in first.")])
-        } else if is_foreign || outside.is_some() || ABOUT_SURROUNDINGS.contains(&cause.finding.id)
-        {
-            let why = [
-                self.sentence(run, &cause.finding),
-                "Your cluster may behave differently.".to_owned(),
-            ];
-            Item::new(what, Status::Untried).saying(why)
-        } else {
-            // A Job that has run again has shown more than the Pods that are gone.
-            let rerun = reruns.iter().find(|(it, _)| it.health == Health::Unwell);
-            let waited_for = self.folder.stand_ins().iter().next().cloned();
-            let waited_for = waited_for.filter(|_| cause.finding.id == "job-deadline");
-            let guess = rerun.map_or(guess, |(_, guess)| guess).clone();
-            let guess = guess.or(waited_for.map(|image| Guess { image, about: Aspect::Program }));
-            self.found(what, run, problem, guess)
+            (_, Some(need)) => Item::new(
+                format!("{what} needs {need}, which could not be applied"),
+                Status::Blocked,
+            ),
+            (Some(doubt @ Doubt::Blank(_)), _) => {
+                Item::new(what, Status::Untried).saying([said(doubt)])
+            }
+            (Some(doubt @ Doubt::Internet), _)
+                if found.cause().finding.id == "service-alias-dangles" =>
+            {
+                Item::new(what, Status::Noted).saying([cause(), said(doubt)])
+            }
+            (Some(Doubt::Internet | Doubt::Surroundings), _) => {
+                Item::new(what, Status::Untried).saying([cause(), said(&Doubt::Surroundings)])
+            }
+            _ => self.with_reruns(what, run, problem, found),
         }
     }
 
-    fn found(&self, what: String, run: &Run, problem: &Diagnosis, guess: Option<Guess>) -> Item {
-        let reason = problem.cause().finding.id;
-        // An image that podlab would not pull is far more often mistyped than unknown to it.
-        let is_doubtful = guess.as_ref().is_some_and(|it| it.about != Aspect::Existence);
-        let is_error = !is_doubtful && !WITHOUT_NODES.contains(&reason);
-        let new = if is_error { Item::error } else { Item::warning };
-        let mut item = new(what, reason, cause_of(problem, run))
-            .at(&problem.notes)
-            .saying(self.explanation(run, problem));
+    /// A Job that runs again shows more than the Pods that are gone.
+    fn with_reruns(&self, what: String, run: &Run, problem: &Problem, found: &Diagnosis) -> Item {
+        let reruns = reruns_of_job(found, run).unwrap_or_default();
+        if let Some(call) =
+            reruns.iter().map(|(rerun, _)| &rerun.cause().finding).find(|cause| is_outside(cause))
+        {
+            return Item::new(what, Status::Noted)
+                .saying([self.sentence(run, call), words::doubt(self.locale, &Doubt::Internet)]);
+        }
+
+        let rerun = reruns
+            .into_iter()
+            .find(|(rerun, _)| rerun.health == Health::Unwell)
+            .and_then(|(_, guess)| guess);
+        let waited_for = self
+            .folder
+            .stand_ins()
+            .iter()
+            .next()
+            .cloned()
+            .filter(|_| found.cause().finding.id == "job-deadline");
+        let guess = rerun.or(waited_for.map(|image| Guess { image, about: Aspect::Program }));
+        self.finding(
+            what,
+            run,
+            &problem.clone().doubting(problem.doubt.clone().or(guess.map(Doubt::Guess))),
+            found,
+        )
+    }
+
+    fn finding(&self, what: String, run: &Run, problem: &Problem, found: &Diagnosis) -> Item {
+        let new = if problem.severity == Severity::Error { Item::error } else { Item::warning };
+        let cause = problem.cause.clone().unwrap_or_else(|| what.clone());
+        let mut lines = self.explanation(run, found);
+        lines[0] = self.secrets(run).hide(&words::symptom(self.locale, problem, found));
+        let mut item = new(what, found.cause().finding.id, cause).saying(lines);
+        item.place = problem.place.clone();
 
         // Advice that follows from a guess may break what works.
+        let is_doubtful =
+            matches!(&problem.doubt, Some(Doubt::Guess(guess)) if guess.about != Aspect::Existence);
         if !is_doubtful {
-            item = item.saying(problem.remedies.first().map(|it| self.sentence(run, &it.advice)));
+            item = item
+                .saying(found.remedies.first().map(|remedy| self.sentence(run, &remedy.advice)));
         }
-        match guess {
-            Some(guess) => item.resting_on(guess),
-            None => item,
+
+        match &problem.doubt {
+            Some(Doubt::Guess(guess)) => item.resting_on(guess.clone(), self.locale),
+            Some(doubt @ Doubt::Call(_)) => item.saying([words::doubt(self.locale, doubt)]),
+            _ => item,
         }
     }
 
-    fn not_ended(name: &str, run: &Run, subject: &Subject) -> Item {
+    fn not_ended(&self, name: &str, run: &Run, subject: &Subject) -> Item {
         let what = format!("{name} is still under way after {WAIT_MAX}");
         match diagnosis::diagnose_with_guess(run.cluster(), subject) {
-            (_, Some(guess)) => Item::warning(what.clone(), "not-ended", what).resting_on(guess),
+            (_, Some(guess)) => {
+                Item::warning(what.clone(), "not-ended", what).resting_on(guess, self.locale)
+            }
             (_, None) => Item::new(what, Status::Untried),
         }
     }
@@ -406,46 +438,6 @@ impl Dormant {
         };
         Some(Self { subject, command, started })
     }
-}
-
-/// The value at the root of a problem, if a script or the values of a chart are meant to complete it.
-fn blank_behind(problem: &Diagnosis, run: &Run) -> Option<String> {
-    let Culprit::Field(field) = &problem.root.as_ref()?.culprit else { return None };
-    let value = field.value(run.cluster()).filter(|_| !field.is_secret())?;
-    let value = value.as_str()?;
-
-    let is_blank = if field.pointer.ends_with("/image") {
-        let is_variable = |part: &str| {
-            part.len() > 2 && part.chars().all(|it| it.is_ascii_uppercase() || it == '_')
-        };
-        has_placeholder(value)
-            || value.split([':', '/']).any(|it| it.is_empty() || is_variable(it))
-                && !value.contains("//")
-    } else {
-        // A script has variables of its own.
-        has_placeholder(value)
-            && !value.contains(['\n', ';'])
-            && !field.pointer.contains("/command")
-            && !field.pointer.contains("/args")
-    };
-    is_blank.then(|| value.to_owned())
-}
-
-/// Whether a name or an address of the internet cannot be reached. A name like `db.prod` is meant as
-/// a Service.
-fn is_outside(finding: &Message) -> bool {
-    let is_public_name = |name: &str| {
-        let Some((rest, end)) = name.trim_end_matches('.').rsplit_once('.') else { return false };
-        TOP_LEVEL_DOMAINS.split(' ').any(|it| it == end)
-            || end.len() == 2 && !SHORT_NAMESPACES.contains(&end)
-            || rest.contains('.') && !name.contains(".svc") && end != "local"
-    };
-    let is_public = |text: &str| match finding.id {
-        "dns-unknown" | "service-alias-dangles" => is_public_name(text),
-        "path-no-route" => text.parse().is_ok_and(|it: Ipv4Addr| !it.is_private()),
-        _ => false,
-    };
-    finding.values.iter().any(|(_, value)| matches!(value, Value::Text(it) if is_public(it)))
 }
 
 /// What *why* finds now and then, if the Job of a problem runs again.

@@ -57,17 +57,17 @@ pub(super) fn print(
     let is_of_node = failure.target == Target::Node
         && target
             .is_none_or(|name| find_object(&cluster, name).is_ok_and(|key| key.kind == Kind::Node));
-    let mut baseline = account.outcome.clone();
+    let mut baseline = account.clone();
     if is_of_node
         && stand_ins::assumed(&cluster).is_some()
-        && let Some(better) = production::for_worst_hit(failure, &cluster, &plan, &baseline)
+        && let Some(better) = production::for_worst_hit(failure, &cluster, &plan, &baseline.outcome)
     {
-        baseline.seconds_without_target = baseline.seconds_without_pod.own;
+        baseline.outcome.seconds_without_target = baseline.outcome.seconds_without_pod.own;
         plan = Arc::new(better);
     }
 
     let private = PrivateValues::of_run(&stage.scenario, &cluster);
-    let comparison = Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), baseline);
+    let comparison = Comparison::new(stage.scenario, &cluster, Arc::clone(&plan), &baseline);
     let is_own_application = args.from.is_some();
     let chart = |comparison: &Comparison| match Chart::new(locale, &plan, comparison) {
         chart if has_added_quota || is_own_application && plan.is_demonstration() => {
@@ -102,9 +102,14 @@ pub(super) fn print(
         page.gap()?;
     }
     let title = words::title(locale, &plan.failure);
-    page.out.heading(match &plan.target {
+    let heading = match &plan.target {
         Some(target) => format!("{title}: {}", words::target(target)),
         None => title.to_owned(),
+    };
+    page.out.heading(if report::lacks_premise(account) {
+        locale.sentence("lab-title-untrue", &[("title", &heading)])
+    } else {
+        heading
     })?;
     write_account(&plan, account, recording, args.verbose, page)?;
     if account.unreached.is_some() && cluster.loads().is_empty() && !plan.site.has_database() {
@@ -113,7 +118,7 @@ pub(super) fn print(
     page.out.flush()?;
 
     let comparison = finish(comparison)?;
-    if !failure.protections.is_empty() {
+    if !failure.protections.is_empty() || !comparison.alternatives.is_empty() {
         write_comparison(&chart(&comparison), page)?;
     }
     Ok(write_related(failure, locale, out)?)

@@ -181,6 +181,7 @@ pub(super) fn account(plan: Option<&Plan>, account: &Account, locale: &Locale) -
 pub(super) fn with_costs(mut fields: Value, outcome: &Outcome) -> Value {
     fields["requestsSent"] = outcome.requests_sent.into();
     fields["requestsLost"] = outcome.requests_lost.own.into();
+    fields["requestsLostByAssumedCalls"] = outcome.lost_if_assumed.into();
     fields["requestsLostAnyway"] = outcome.requests_lost.anyway.into();
     fields["requestsLostInSetup"] = outcome.lost_in_setup.into();
     fields["requestsLostInRepair"] = outcome.lost_in_repair.into();

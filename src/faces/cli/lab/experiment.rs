@@ -26,7 +26,7 @@ use podlab_scenario::{Finding, Language, Run, Scenario, lint, run};
 use podlab_session::quoted;
 
 use super::page::Page;
-use super::problems::Problem;
+use super::problems;
 use super::report_path::ReportPath;
 use super::{document, table, threads};
 use crate::BAD_INPUT;
@@ -86,8 +86,10 @@ pub(crate) fn run(
     }
 
     // Without a timeline, the result is the state of the application.
+    let found =
+        if programme.items.is_empty() { podlab_lab::problems::in_run(&run) } else { Vec::new() };
     let problems =
-        if programme.items.is_empty() { Problem::all_in(&run, locale) } else { Vec::new() };
+        Vec::from_iter(found.iter().map(|problem| problems::Entry::new(problem, &run, locale)));
     if is_text {
         (1..).zip(&problems).try_for_each(|(number, problem)| problem.write(number, page))?;
         write_course(&programme, args.verbose, page)?;
@@ -102,7 +104,7 @@ pub(crate) fn run(
     verdict.is_strict = args.strict;
     verdict.add(warnings);
     if runnable.is_of_manifests {
-        verdict.require_ready_pods(run.cluster());
+        verdict.require_start(run.cluster(), &found);
     }
     let conclusion = verdict::conclusion(locale, &verdict);
 
@@ -123,7 +125,7 @@ pub(crate) fn run(
         fields["assumed"] =
             [runnable.notes.clone(), assumptions::sentences(locale, &start)].concat().into();
         if programme.items.is_empty() {
-            fields["problems"] = problems.iter().map(Problem::to_json).collect();
+            fields["problems"] = problems.iter().map(problems::Entry::to_json).collect();
         }
         let columns =
             compared.iter().flat_map(|all| all.columns.iter().map(move |column| (column, all)));

@@ -21,6 +21,8 @@ use podlab_app::outcome::{report_file, words};
 use podlab_app::symbols::Meaning;
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
+use podlab_import::as_written::Disks;
+use podlab_lab::problems::Severity;
 use podlab_lab::{Secrets, production, variant};
 use podlab_scenario::experiment::is_stepless;
 use podlab_scenario::failure::{self, Need, Plan, PlanError, Survey};
@@ -136,13 +138,15 @@ fn break_or_list(
     match &args.name {
         Some(name) => {
             let failure = failure::find(&scenario, name).map_err(Failure::input)?;
-            let stage = Stage::open(args, &scenario, language, out)?;
+            // A directory on a node can neither fill up nor move, which these failures are about.
+            let disks = (failure.target == failure::Target::Claim).then_some(Disks::Cloud);
+            let stage = Stage::open(args, &scenario, disks, language, out)?;
             let _progress = out.progress(Doing::Simulating(language))?;
             stage.check_path(args)?;
             account::print(args, failure, stage, &locale, out)?;
         }
         None if args.all => {
-            let stage = Stage::open(args, &scenario, language, out)?;
+            let stage = Stage::open(args, &scenario, None, language, out)?;
             let _progress = out.progress(Doing::Simulating(language))?;
             stage.check_path(args)?;
             survival::print(args, &stage, &locale, out)?;
@@ -265,6 +269,11 @@ impl Stage {
         let target = args.target.as_deref();
         let need = match Plan::new(failure, &self.cluster, target) {
             _ if args.from.is_none() => return Ok(None),
+            _ if failure.needs.contains(&Need::ThreeMasters)
+                && self.cluster.control_plane_nodes().len() < 3 =>
+            {
+                Need::ThreeMasters
+            }
             Err(PlanError::Lacks(need)) => need,
             Ok(plan) if plan.is_about_majority() => Need::ThreeMasters,
             _ => return Ok(None),
@@ -303,6 +312,7 @@ impl Stage {
     fn open(
         args: &Break,
         scenario: &Arc<Scenario>,
+        disks: Option<Disks>,
         language: Language,
         out: &Console<'_>,
     ) -> Result<Self, Failure> {
@@ -325,7 +335,7 @@ impl Stage {
 
         // Choosing the way may ask a question, so the progress begins only here.
         let _progress = out.progress(Doing::Simulating(language))?;
-        let folder = AppliedFolder::apply(&way, args.seed)?;
+        let folder = AppliedFolder::apply_on(&way, args.seed, &[], disks)?;
         let secrets = Secrets::of(folder.run.cluster());
         for applied in &folder.applied {
             let (command, errors) = (applied.source.command(), applied.errors());
@@ -340,7 +350,10 @@ impl Stage {
                 warn(format!("`{command}` skipped {kind}, which no file defines"));
             }
         }
-        if !folder.problems().is_empty() {
+        if podlab_lab::problems::in_cluster(&folder.with_visitors()?, folder.own_manifests())
+            .iter()
+            .any(|problem| problem.severity == Severity::Error)
+        {
             let path = path.display();
             warn(format!(
                 "part of {path} is unhealthy before any failure is injected; run `podlab check \

@@ -4,15 +4,16 @@ use std::io::Write;
 
 use podlab_app::locale::Locale;
 use podlab_app::outcome::report::Sentence;
+use podlab_app::outcome::survival::cell;
 use podlab_app::outcome::table::Table;
-use podlab_app::outcome::words::{count, target as name, time};
-use podlab_app::outcome::{assumptions, harms, report_file};
+use podlab_app::outcome::words::target as name;
+use podlab_app::outcome::{assumptions, report_file};
 use podlab_app::private_values::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
-use podlab_engine::{SimDuration, SortedSet};
+use podlab_engine::SortedSet;
 use podlab_lab::production::{self, FAILURES, RATE};
-use podlab_lab::{Account, HarmKind, LabError};
+use podlab_lab::{Account, LabError};
 use podlab_model::ObjectKey;
 use serde_json::{Value, json};
 
@@ -120,49 +121,6 @@ fn report<'l>(
         Meaning::Muted,
     )]);
     page
-}
-
-/// The worst that has happened.
-fn cell(result: &Tried, locale: &Locale) -> Sentence {
-    let Ok(account) = result else {
-        return Sentence { meaning: Meaning::Muted, text: locale.text("lab-all-untried") };
-    };
-    let (outcome, mut worst, mut others) = (&account.outcome, None, Vec::new());
-    let is_down = outcome.seconds_without_pod.still_grows && outcome.seconds_without_target > 0;
-
-    // A row is about one workload. Of its outages, the gravest stands last among the harms.
-    for harm in outcome.damage().filter(|it| it.object.is_none() || it.object == account.focus) {
-        match harm.kind {
-            HarmKind::NoReadyPod { seconds } => {
-                let time = time(locale, SimDuration::from_secs(seconds));
-                worst = Some(locale.with("lab-all-down", &[("time", time.into())]));
-            }
-            HarmKind::RequestsLost { count: lost } if account.unreached.is_none() => {
-                worst = Some(locale.with("lab-all-lost", &[("lost", count(lost).into())]))
-            }
-            HarmKind::Lasts if harm.object.is_some() => {
-                worst = Some(locale.text(if is_down { "lab-all-lasts" } else { "lab-all-stuck" }))
-            }
-            HarmKind::RequestsLost { .. } | HarmKind::Lasts => {}
-            HarmKind::CommandFailed => others.push(locale.text("lab-all-blocked")),
-            HarmKind::Killed { .. } => others.push(locale.text("lab-all-killed")),
-            HarmKind::Crashed { .. } => others.push(locale.text("lab-all-crashes")),
-            _ => others.push(harms::phrase(locale, harm)),
-        }
-    }
-
-    let all = Vec::from_iter(worst.into_iter().chain(others));
-    if !all.is_empty() {
-        return Sentence { meaning: Meaning::Bad, text: all.join(", ") };
-    }
-    let (meaning, id) = if account.unreached.is_some() || outcome.requests_lost.anyway > 0 {
-        (Meaning::Warning, "experiment-not-measured")
-    } else if outcome.requests_lost.value().is_ok() {
-        (Meaning::Good, "lab-all-survives")
-    } else {
-        (Meaning::Text, "lab-all-stays-ready")
-    };
-    Sentence { meaning, text: locale.text(id) }
 }
 
 fn document(workload: &ObjectKey, results: &[Tried; 4]) -> Value {

@@ -54,6 +54,8 @@ boards! {
     dns::DnsScreen,
     etcd::EtcdScreen,
     flows::FlowsScreen,
+    podlab_app::screen::survival::SurvivalScreen,
+    podlab_app::screen::inspector::path::PathScreen,
     network::NetworkScreen,
     quota::QuotaScreen,
     releases::ReleasesScreen,

@@ -17,7 +17,8 @@ use crate::widget::{pane, text};
 
 impl Draw for Confirm {
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {
-        Cover::Box { width: 50, height: if self.offer.is_some() { 75 } else { 20 } }
+        let width = if self.listing.is_empty() { 50 } else { 90 };
+        Cover::Box { width, height: if self.offer.is_some() { 75 } else { 20 } }
     }
 
     fn paint(
@@ -29,18 +30,31 @@ impl Draw for Confirm {
     ) {
         let columns = usize::from(area.width).saturating_sub(4);
         let paragraphs = Vec::from_iter(self.paragraphs.iter().map(|it| text::wrap(it, columns)));
-        let lines = paragraphs.join(&String::new());
+        let mut lines = Vec::from_iter(
+            paragraphs.join(&String::new()).into_iter().map(|line| (line, Meaning::Text)),
+        );
+        // What is agreed to has to be read in full, so a long line continues in the next row.
+        lines.extend(self.listing.iter().flat_map(|line| {
+            text::wrap_listing(&line.text, columns).into_iter().map(|row| (row, line.meaning))
+        }));
+        let room = usize::from(area.height.saturating_sub(4));
+        if lines.len() > room {
+            lines.truncate(room.saturating_sub(1));
+            lines.push((context.theme.ellipsis().to_owned(), Meaning::Muted));
+        }
         let height = (lines.len() as u16 + 4).min(area.height);
         let mut used = Rect { height, ..area };
         if self.offer.is_some() {
-            Clear.render(buffer.area, buffer);
+            if self.listing.is_empty() {
+                Clear.render(buffer.area, buffer);
+            }
             used.y += (area.height - height) / 2;
         }
         let inside = pane::popup(buffer, used, context.theme, &self.title(context));
         hits.shrink_box(area, used);
 
-        for (row, line) in (0..).zip(&lines) {
-            text::put_at(buffer, inside, (1, row), line, context.style(Meaning::Text));
+        for (row, (line, meaning)) in (0..).zip(&lines) {
+            text::put_at(buffer, inside, (1, row), line, context.style(*meaning));
         }
 
         let [yes, no] = self.answers_or(["key-yes", "key-no"]);

@@ -11,6 +11,7 @@ use podlab_app::screen::inspector::Inspector;
 use podlab_app::screen::inspector::page::{Page, Shown};
 use podlab_app::symbols::Meaning;
 use podlab_app::target::Target;
+use podlab_app::view_name::Topic;
 use podlab_model::Kind;
 
 use crate::hit::HitAreas;
@@ -120,7 +121,9 @@ fn own_area(screen: &Inspector, context: &ScreenContext<'_>, area: Rect) -> Rect
         return area;
     }
     let width = (area.width / 2 - 4).min(PAGE_COLUMNS_MAX);
-    if matches!(screen.page, Page::Topic(_)) && width < FRAMED_COLUMNS_MIN {
+    if matches!(screen.page, Page::Topic(topic) if topic != Topic::Path)
+        && width < FRAMED_COLUMNS_MIN
+    {
         return area;
     }
     Rect { x: area.right() - width, width, ..area }
@@ -147,5 +150,6 @@ fn page_of(inspector: &Inspector) -> &dyn Draw {
         Shown::Termination(page) => page,
         Shown::Services(page) => page,
         Shown::Route(page) => page,
+        Shown::Path(page) => page,
     }
 }

@@ -27,6 +27,7 @@ pub(crate) fn drawing(screen: &OpenScreen) -> &dyn Draw {
         OpenScreen::Trace(screen) => &**screen,
         OpenScreen::Users(screen) => &**screen,
         OpenScreen::Flows(screen) => &**screen,
+        OpenScreen::Survival(screen) => &**screen,
         OpenScreen::Load(screen) => &**screen,
         OpenScreen::Usage(screen) => &**screen,
         OpenScreen::Alerts(screen) => &**screen,

@@ -6,6 +6,7 @@ use ratatui::layout::{Margin, Position, Rect};
 use ratatui::widgets::{Clear, Widget};
 
 use podlab_app::command::Command;
+use podlab_app::dashboard::file_fix;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::{actions, fixes, panel, repair};
 use podlab_app::symbols::Meaning;
@@ -111,7 +112,12 @@ fn remedies(scene: &Scene<'_>) -> Vec<Button> {
         meaning: Meaning::Muted,
         action: Command::Undo(None),
     });
-    [repair, fix, undo].into_iter().flatten().collect()
+    let of_file = file_fix::offered(scene)
+        .map(|fix| Button::new("7", file_fix::label(scene, &fix), Meaning::Good, Command::FixFile));
+    let is_at_start = scene.active.session.scenario().own_manifests().is_some() && undo.is_none();
+    let survive = is_at_start
+        .then(|| Button::new("6", context.text("key-survive"), Meaning::Text, Command::Survive));
+    [repair, fix, of_file, survive, undo].into_iter().flatten().collect()
 }
 
 fn name(scene: &Scene<'_>) -> String {

@@ -10,7 +10,7 @@ use podlab_app::dashboard::history::History;
 use podlab_app::dashboard::narration::Narration;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::{Severity, Status};
-use podlab_app::dashboard::{chart, fixes, narration, repair};
+use podlab_app::dashboard::{chart, fixes, narration, own_notice, repair};
 use podlab_app::guidance::selection::has_guide;
 use podlab_app::guidance::timed_event;
 use podlab_app::outcome::time_chart::TimeChart;
@@ -246,7 +246,7 @@ impl Texts {
             let is_highlighted = texts.highlighted == Some(index);
             let own_repair = is_wide.then(|| repair::of_row(scene, row)).flatten();
             let mut problem = Paragraph {
-                symbol: Some(row.severity.meaning()),
+                symbol: Some(Meaning::from(row.severity)),
                 repair: own_repair.map(|repair| {
                     match of_key.as_ref().is_some_and(|other| other.is_same(&repair)) {
                         true => (format!("0 {}", repair.label), Meaning::Good),
@@ -262,7 +262,7 @@ impl Texts {
             if is_highlighted {
                 problem.style = context.theme.strong();
                 problem.tint =
-                    Some(if row.severity == Severity::Failure { Tint::Bad } else { Tint::Busy });
+                    Some(if row.severity == Severity::Error { Tint::Bad } else { Tint::Busy });
                 texts.quotation =
                     plain(row.quotation.iter().map(ToString::to_string).collect(), Meaning::Muted);
             }
@@ -304,6 +304,8 @@ impl Texts {
             texts.hint = plain(text, meaning);
         } else if let Some((text, meaning)) = fixes::hint(scene) {
             texts.hint = plain(text, meaning);
+        } else if let Some(text) = own_notice::of(scene) {
+            texts.hint = plain(text, Meaning::Muted);
         }
         texts
     }

@@ -19,6 +19,7 @@ use podlab_scenario::{Language, Size, catalog, load};
 use podlab_session::Session;
 use podlab_test_macros::slow;
 
+use super::dashboard::LAB;
 use super::learner::Learner;
 use super::{LESSON, SANDBOX, SMALL, app, plain};
 use crate::capture::picture;
@@ -106,6 +107,8 @@ fn opened(screen: ScreenName) -> (Box<Learner>, usize) {
         S::Termination => ("? t", 0),
         S::Network => ("? N", 0),
         S::Services => ("':wiring' enter", 0),
+        S::Path => ("':path' enter", 0),
+        S::Survival => ("6", 0),
         S::Dns => ("':dns' enter", 0),
         S::Route => ("? T", 0),
         S::Inspect => ("? ':pods' enter i", 1),
@@ -122,7 +125,12 @@ fn opened(screen: ScreenName) -> (Box<Learner>, usize) {
         S::Sheet => ("?", 0),
         S::Filter => ("? ':pods' enter /", 1),
     };
-    (after(if is_on_dashboard(screen) { Some(&*SANDBOX) } else { lesson }, keys), between)
+    let lesson = match screen {
+        S::Survival => Some(&*LAB),
+        _ if is_on_dashboard(screen) => Some(&*SANDBOX),
+        _ => lesson,
+    };
+    (after(lesson, keys), between)
 }
 
 fn is_on_dashboard(screen: ScreenName) -> bool {

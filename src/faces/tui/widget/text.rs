@@ -6,6 +6,9 @@ use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 use unicode_width::UnicodeWidthStr;
 
+/// The number and the sign before a line of a file.
+const LISTING_INDENT: usize = 6;
+
 pub(crate) use podlab_app::text::{abridged, cut, fit, pod_name, squeeze, untabbed, width};
 
 /// Writes a line into a row of an area. What does not fit is cut off.
@@ -77,6 +80,21 @@ pub(crate) fn hanging(head: &str, text: &str, columns: usize) -> Vec<String> {
     let indent = " ".repeat(head.width());
     let rows = wrap(text, columns.saturating_sub(indent.len())).into_iter().enumerate();
     rows.map(|(number, row)| format!("{}{row}", if number == 0 { head } else { &indent })).collect()
+}
+
+/// Cuts a line of a file into rows, and keeps its spaces.
+pub fn wrap_listing(line: &str, columns: usize) -> Vec<String> {
+    let mut rows = vec![String::new()];
+    for letter in line.chars() {
+        if width(rows.last().expect("there is a first row"))
+            + width(letter.encode_utf8(&mut [0; 4]))
+            > columns
+        {
+            rows.push(" ".repeat(LISTING_INDENT.min(columns / 2)));
+        }
+        rows.last_mut().expect("there is a first row").push(letter);
+    }
+    rows
 }
 
 #[cfg(test)]

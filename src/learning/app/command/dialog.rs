@@ -2,6 +2,7 @@
 
 use super::Command;
 use crate::input::Input;
+use crate::listing::Line;
 use crate::shared::Shared;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -87,6 +88,8 @@ impl Menu {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Confirm {
     pub paragraphs: Vec<String>,
+    /// Lines of a file below them, which are never wrapped.
+    pub listing: Vec<Line>,
     /// `None` for a question that is answered with yes or no.
     pub offer: Option<Offer>,
     pub command: Option<Command>,
@@ -103,11 +106,16 @@ pub struct Offer {
 
 impl Confirm {
     pub fn new(question: String, command: Command) -> Self {
-        Self { paragraphs: vec![question], offer: None, command: Some(command) }
+        Self {
+            paragraphs: vec![question],
+            listing: Vec::new(),
+            offer: None,
+            command: Some(command),
+        }
     }
 
     pub fn offering(offer: Offer, paragraphs: Vec<String>, command: Command) -> Self {
-        Self { paragraphs, offer: Some(offer), command: Some(command) }
+        Self { paragraphs, listing: Vec::new(), offer: Some(offer), command: Some(command) }
     }
 
     pub fn answers_or(&self, usual: [&'static str; 2]) -> [&'static str; 2] {

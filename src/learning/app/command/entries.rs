@@ -176,6 +176,34 @@ fn failures() -> Vec<Entry> {
         )
         .word("again")
         .key(Sheet, sign('a')),
+        entry(
+            C::Survive,
+            "key-survive",
+            "Tests each workload against a rollout, a Pod deletion, a drain and a node failure.",
+        )
+        .word("survive")
+        .key(Selection, sign('6'))
+        .rare(),
+        entry(
+            C::FixFile,
+            "key-fix-file",
+            "Shows a tested change to your manifests, and applies it after you confirm.",
+        )
+        .word("fix-file")
+        .key(Selection, sign('7'))
+        .key(On(&[S::Path]), sign('7'))
+        .rare(),
+        entry(
+            C::SwitchCall { caller: String::new(), service: String::new() },
+            "key-switch-call",
+            "Switches an assumed call off or on, and starts the lab again.",
+        )
+        .word_with("switch-call WORKLOAD SERVICE", |arguments| match arguments {
+            [caller, service] => {
+                Some(C::SwitchCall { caller: (*caller).to_owned(), service: (*service).to_owned() })
+            }
+            _ => None,
+        }),
         action(1, '1', "act 1"),
         action(2, '2', "act 2"),
         action(3, '3', "act 3"),

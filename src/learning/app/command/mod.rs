@@ -19,6 +19,7 @@ pub mod table;
 use std::sync::Arc;
 
 use podlab_explain::diagnosis::Subject;
+use podlab_lab::file_fix::FileFix;
 use podlab_model::ObjectKey;
 use podlab_scenario::{Language, LessonAction, Scenario};
 use podlab_session::undo::Reach;
@@ -208,6 +209,21 @@ pub enum Command {
         value: Option<u32>,
     },
     RunAgain,
+    /// Test every workload against the everyday failures.
+    Survive,
+    /// Show the tested change of the user's manifests, and ask whether to make it.
+    FixFile,
+    ApplyFileFix(Shared<FileFix>),
+    /// Switch an assumed call off, or on again.
+    SwitchCall {
+        caller: String,
+        service: String,
+    },
+    /// Replace the run with one of this scenario, whose calls have been switched.
+    RunWithCalls {
+        scenario: Shared<Scenario>,
+        message: String,
+    },
     Lab(LabCommand),
 
     // Time.

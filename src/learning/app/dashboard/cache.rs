@@ -28,7 +28,7 @@ struct Key<K> {
     own: K,
 }
 
-pub(super) fn recall<K, V>(scene: &Scene<'_>, own: K, work_out: impl FnOnce() -> V) -> Arc<V>
+pub(crate) fn recall<K, V>(scene: &Scene<'_>, own: K, work_out: impl FnOnce() -> V) -> Arc<V>
 where
     K: PartialEq + Send + Sync + 'static,
     V: Send + Sync + 'static,

@@ -6,7 +6,7 @@ use podlab_engine::{SimDuration, SimTime, Sort, SortedSet};
 use podlab_lab::Standing;
 use podlab_lab::recording::{Lane, LaneId, Period, Recording, State, Subject};
 use podlab_model::{Kind, ObjectKey};
-use podlab_picture::problem::Problem;
+use podlab_picture::symptom::Symptom;
 
 use super::history::{History, HistoryRow};
 use super::scene::{Role, Scene};
@@ -127,27 +127,27 @@ pub(super) fn draw(
 /// The lanes that show a problem, the most telling first.
 pub(super) fn lanes_of_problem(
     scene: &Scene<'_>,
-    problem: &Problem,
+    problem: &Symptom,
     causes: &[ObjectKey],
     affected: &[ObjectKey],
 ) -> Vec<Subject> {
     let mut lanes = Vec::new();
     match problem {
-        Problem::NoQuorum(_) | Problem::Idle(ComponentName::KubeApiserver) => {
+        Symptom::NoQuorum(_) | Symptom::Idle(ComponentName::KubeApiserver) => {
             lanes.push(Subject::Api)
         }
-        Problem::Idle(part) => lanes.push(Subject::Leader(*part)),
-        Problem::Slow { .. } => lanes
+        Symptom::Idle(part) => lanes.push(Subject::Leader(*part)),
+        Symptom::Slow { .. } => lanes
             .extend((0..scene.recording().map_or(0, |it| it.clients.len())).map(Subject::Latency)),
         _ => {}
     }
     // The chart of requests shows these, and their Service has not changed.
     if !matches!(
         problem,
-        Problem::Losing { .. }
-            | Problem::Unanswered { .. }
-            | Problem::Slow { .. }
-            | Problem::Call { .. }
+        Symptom::Losing { .. }
+            | Symptom::Unanswered { .. }
+            | Symptom::Slow { .. }
+            | Symptom::Call { .. }
     ) {
         lanes.extend(
             causes.iter().map(|key| subject_of(scene, key)).filter(|lane| {

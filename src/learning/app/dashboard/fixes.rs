@@ -55,10 +55,8 @@ impl Offer {
                 lab.comparison().is_none_or(|it| !it.may_be_needless()).then_some(Self::Testing)
             }
             Next::Apply(index) => {
-                let plan = lab.plan()?;
-                Some(Self::Fix(
-                    plan.fill(scene.context.read(&plan.failure.protections[index].title)),
-                ))
+                let fix = &lab.comparison()?.alternatives[index].protection;
+                Some(Self::Fix(lab.plan()?.fill(scene.context.read(&fix.title))))
             }
             Next::Refuse(_) => None,
         }

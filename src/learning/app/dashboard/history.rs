@@ -162,12 +162,29 @@ impl<'a> History<'a> {
         [&begun[first]].into_iter().chain(last).collect()
     }
 
+    /// The failed requests that no row is charged with, such as those of a failure's setup or repair.
+    /// With them, the rows add up to the total. `None` while a row has no figure yet.
+    #[must_use]
+    pub fn rest(&self) -> Option<u64> {
+        let charged = self.rows.iter().map(|row| match row.impact {
+            Impact::Unknown => None,
+            Impact::None => Some(0),
+            Impact::Count(count) | Impact::Compared { after: count, .. } => Some(count),
+        });
+        Some(self.total.lost.saturating_sub(charged.sum::<Option<u64>>()?))
+    }
+
     /// `33 of 451 requests failed in total`; `None` without any request.
     #[must_use]
     pub fn total_text(&self, scene: &Scene<'_>, id: &str) -> Option<String> {
-        let [lost, sent] = [self.total.lost, self.total.sent].map(words::count);
-        (self.total.sent > 0)
-            .then(|| scene.context.sentence(id, &[("lost", &lost), ("sent", &sent)]))
+        let rest =
+            self.rest().filter(|rest| *rest > 0 && id == "history-total" && !self.rows.is_empty());
+        let [lost, sent, others] =
+            [self.total.lost, self.total.sent, rest.unwrap_or(0)].map(words::count);
+        let id = if rest.is_some() { "history-total-with-rest" } else { id };
+        (self.total.sent > 0).then(|| {
+            scene.context.sentence(id, &[("lost", &lost), ("sent", &sent), ("rest", &others)])
+        })
     }
 }
 

@@ -23,13 +23,15 @@
 
 pub mod actions;
 pub mod additions;
-mod cache;
+pub(crate) mod cache;
 pub mod chart;
 pub mod echo;
+pub mod file_fix;
 pub mod fixes;
 pub mod history;
 pub mod narration;
 pub mod objects;
+pub mod own_notice;
 pub mod panel;
 pub mod prevent;
 pub mod repair;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_lab::problems::{Sight, is_silent};
 use podlab_lab::recording::{LaneId, Period, Recording, State, Subject};
 use podlab_lab::timers::{self, Timer, TimerKind};
 use podlab_lab::{Item, Step, is_small};
@@ -18,6 +19,8 @@ use podlab_picture::workload::Workload;
 use podlab_picture::{Mark, Options, Picture};
 use podlab_scenario::failure::workload_of;
 use podlab_session::session::Branch;
+
+pub use podlab_lab::problems::node_key;
 
 use super::duration;
 use crate::context::Context;
@@ -199,15 +202,11 @@ impl<'a> Scene<'a> {
     /// The workload with this key, or the one that has this Pod or PVC.
     #[must_use]
     pub fn workload(&self, key: &ObjectKey) -> Option<&Workload> {
-        self.picture.workloads().find(|workload| {
-            workload.id.0 == *key
-                || workload.pods.iter().any(|pod| pod.id.0 == *key)
-                || workload.claims.iter().any(|claim| claim.id.0 == *key)
-        })
+        self.picture.workload(key)
     }
 
     pub(super) fn pod(&self, key: &ObjectKey) -> Option<&PodCard> {
-        self.picture.pods().find(|pod| pod.id.0 == *key)
+        self.picture.pod(key)
     }
 
     pub(super) fn service(&self, key: &ObjectKey) -> Option<&Service> {
@@ -215,7 +214,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn claim(&self, key: &ObjectKey) -> Option<&Claim> {
-        self.picture.claims().find(|claim| claim.id.0 == *key)
+        self.picture.claim(key)
     }
 
     /// The Service that a client calls, directly or through an Ingress or a route.
@@ -241,22 +240,34 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn quota(&self, key: &ObjectKey) -> Option<&Quota> {
-        self.quotas().find(|quota| quota.id.0 == *key)
+        self.picture.quota(key)
     }
 
     pub(super) fn master(&self, key: &ObjectKey) -> Option<&Machine> {
-        let mut machines = self.picture.control_plane.iter().flat_map(|plane| &plane.machines);
-        machines.find(|machine| key.kind == Kind::Node && machine.name == key.name)
+        self.picture.master(key)
     }
 
     pub(super) fn lane(&self, key: &ObjectKey) -> Option<&Lane> {
-        self.picture.lanes.iter().find(|lane| lane.node.0 == *key)
+        self.picture.lane(key)
+    }
+
+    /// What the list of problems is made of.
+    pub(crate) fn sight(&self) -> Sight<'_> {
+        let is_secret = self.is_secret();
+        Sight {
+            cluster: self.cluster,
+            picture: &self.picture,
+            recording: self.recording(),
+            own: self.active.session.lesson().scenario().own_manifests().map(|own| &**own),
+            is_secret,
+            examines_all: !is_secret && !self.is_veiled && is_small(self.cluster),
+        }
     }
 
     /// Whether a machine is powered off or disconnected.
     #[must_use]
     pub(crate) fn is_silent(&self, machine: &str) -> bool {
-        !self.cluster.is_on(machine) || self.cluster.is_partitioned(machine)
+        is_silent(self.cluster, machine)
     }
 
     #[must_use]
@@ -291,8 +302,7 @@ impl<'a> Scene<'a> {
 
     /// The recorded state at the viewed instant.
     pub(super) fn state_of(&self, subject: &Subject) -> Option<&'a State> {
-        let lane = &self.recording()?[self.lane_of(subject)?];
-        Some(lane.state_before(self.period_since(SimTime::ZERO).to))
+        self.recording()?.state_at(subject, self.now())
     }
 
     /// Whether kubectl can change anything.
@@ -374,9 +384,4 @@ impl<'a> Scene<'a> {
             _ => pod.name.to_string(),
         }
     }
-}
-
-#[must_use]
-pub fn node_key(name: &str) -> ObjectKey {
-    ObjectKey::new(Kind::Node, "", name)
 }

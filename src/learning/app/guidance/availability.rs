@@ -100,7 +100,10 @@ fn in_session(
         Command::Hint if lesson.hints_left() == 0 || lesson.is_behind() => "lesson-no-hints",
         _ if tells_result && secrets::hides_results(&active.session) => "said-not-in-puzzle",
         _ if needs_result && !has_run => "lab-nothing-yet",
-        Command::Add(_) if !lesson.is_sandbox() => "said-only-in-lab",
+        Command::FixFile if lesson.scenario().own_manifests().is_none() => "file-fix-only-own",
+        Command::Survive if lesson.has_goal_ahead() => "said-not-before-goal",
+        Command::SwitchCall { .. } if !is_editable(context) => "draft-not-here",
+        Command::Add(_) | Command::Survive if !lesson.is_sandbox() => "said-only-in-lab",
         Command::EditExperiment | Command::RestoreEdits if !is_editable(context) => {
             "draft-not-here"
         }

@@ -11,6 +11,8 @@ use crate::screen::consent::Question;
 #[derive(Default)]
 pub struct Computer {
     pub(crate) destination: Destination,
+    /// `None` in a browser, and unless the user has opened their own manifests.
+    pub(crate) manifests: Option<Box<dyn super::folder::ManifestFiles>>,
     /// The files of the home folder as they were last saved.
     pub(crate) saved: Files,
     pub(crate) downloader: Option<Box<dyn Downloader>>,

@@ -41,6 +41,15 @@ pub trait StartFolder {
     fn open(&self) -> Option<SaveFolder>;
 }
 
+/// The user's manifests on their own disk.
+pub trait ManifestFiles {
+    /// Replaces a file only if it still has the text `old`, and returns whether it had.
+    fn replace(&self, path: &str, old: &[u8], new: &[u8]) -> Result<bool, String>;
+
+    /// Whether the lab starts again by itself when one of them is saved.
+    fn are_watched(&self) -> bool;
+}
+
 /// Where `save` puts files.
 #[derive(Default)]
 pub(crate) enum Destination {

@@ -264,6 +264,7 @@ pub(crate) fn screen_of(view: View, context: &Context<'_>) -> Option<OpenScreen>
 
         View::Trace => screen::trace::TraceScreen::default().into(),
         View::Users => screen::users::UsersScreen::default().into(),
+        View::Survival => screen::survival::SurvivalScreen::default().into(),
         View::Flows => screen::flows::FlowsScreen.into(),
         View::Load => screen::load::LoadScreen::default().into(),
         View::Usage => screen::usage::UsageScreen::default().into(),

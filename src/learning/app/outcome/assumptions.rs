@@ -1,11 +1,10 @@
 //! What podlab has assumed of an application, and which of that a result depends on.
 
-use podlab_cluster::{Cluster, entrance_of, stand_ins};
+use podlab_cluster::{Addon, Cluster, stand_ins};
 use podlab_engine::{Sort, SortedSet};
 use podlab_lab::{Assumption, Outcome};
 use podlab_machine::runtime::stand_in::{Callee, Conduct};
-use podlab_model::Kind;
-use podlab_scenario::assumptions::visitors;
+use podlab_model::{Kind, ObjectKey};
 use podlab_session::is_system_namespace;
 
 use super::report::Sentence;
@@ -20,15 +19,14 @@ pub fn sentences(locale: &Locale, cluster: &Cluster) -> Vec<String> {
     let mut sentences = Vec::new();
 
     for load in cluster.loads() {
-        if entrance_of(cluster, &load.spec).is_none() {
-            continue;
-        }
+        let Some(route) = &load.spec.route else { continue };
         let mut sentence = overview::visitors(locale, cluster, load);
-        if let Some((ingress, service)) =
-            visitors::ingress_of(cluster, &load.spec).zip(visitors::service_of(cluster, &load.spec))
-        {
-            let values =
-                [("first", &*sentence), ("ingress", &ingress.name), ("service", &service.name)];
+        if let Some(ingress) = &route.ingress {
+            let values = [
+                ("first", &*sentence),
+                ("ingress", &ingress.name),
+                ("service", &route.service.name),
+            ];
             sentence = locale.sentence("assumed-ingress", &values);
         }
         sentences.push(sentence);
@@ -37,7 +35,7 @@ pub fn sentences(locale: &Locale, cluster: &Cluster) -> Vec<String> {
     let mut conducts = Vec::from_iter(stand_ins::assumed(cluster).into_iter().flatten());
     for conduct in &conducts {
         for (id, callees) in
-            [("assumed-calls", &conduct.calls), ("assumed-unanswered", &conduct.unanswered)]
+            [("assumed-calls", &conduct.calls), ("assumed-skipped", &conduct.skipped)]
         {
             if !callees.is_empty() {
                 let services = list(callees.iter().map(with_setting).collect());
@@ -48,13 +46,25 @@ pub fn sentences(locale: &Locale, cluster: &Cluster) -> Vec<String> {
         }
     }
 
-    let has_no_calls = |own: &&Conduct| own.calls.is_empty() && own.unanswered.is_empty();
+    if conducts
+        .iter()
+        .flat_map(|conduct| &conduct.calls)
+        .any(|callee| callee.setting.is_some() && !callee.is_http)
+    {
+        sentences.push(locale.text("assumed-connections"));
+    }
+
+    let has_no_calls = |own: &&Conduct| own.calls.is_empty() && own.skipped.is_empty();
     let services = cluster.objects(Kind::Service);
     let mut services = services.iter().filter(|service| {
         !is_system_namespace(service.namespace()) && service.name() != "kubernetes"
     });
     if !conducts.is_empty() && conducts.iter().all(has_no_calls) && services.nth(1).is_some() {
         sentences.push(locale.text("assumed-no-calls"));
+    }
+
+    if has_local_default_class(cluster) {
+        sentences.push(locale.text("assumed-local-disks"));
     }
 
     conducts.stable_sort_by_key(|it| it.starts_after);
@@ -128,4 +138,28 @@ fn with_setting(callee: &Callee) -> String {
         Some(setting) => format!("{} ({setting})", callee.service),
         None => callee.service.to_string(),
     }
+}
+
+fn has_local_default_class(cluster: &Cluster) -> bool {
+    cluster.spec().addons.contains(&Addon::LocalPath)
+        && cluster.object(&ObjectKey::new(Kind::StorageClass, "", "standard")).is_some()
+}
+
+/// How many more requests fail if the placeholders need the calls that podlab has assumed.
+pub(crate) fn further_losses(locale: &Locale, outcome: &Outcome) -> Option<Sentence> {
+    let calls = outcome.assumptions.iter().filter_map(|assumption| match assumption {
+        Assumption::Call { caller, service } => {
+            Some(locale.sentence("lab-needs-call", &[("name", caller), ("service", service)]))
+        }
+        _ => None,
+    });
+    let calls = match &Vec::from_iter(calls)[..] {
+        [only] => only.clone(),
+        _ => locale.text("lab-needs-calls"),
+    };
+    let text = locale.sentence(
+        "lab-lost-if-assumed",
+        &[("calls", &calls), ("lost", &words::count(outcome.lost_if_assumed))],
+    );
+    (outcome.lost_if_assumed > 0).then(|| Sentence::new(text, Meaning::Warning))
 }

@@ -77,7 +77,7 @@ impl Chart {
             measure: heading(locale, columns[0]),
             other_measures: columns[1..].iter().map(|column| heading(locale, *column)).collect(),
             bars: [first].into_iter().chain(others).collect(),
-            remarks: [on_baseline, on_neighbours, on_data]
+            remarks: [on_baseline, on_neighbours, on_blocker, on_data]
                 .into_iter()
                 .filter_map(|remark| remark(locale, comparison))
                 .collect(),
@@ -262,6 +262,10 @@ fn on_neighbours(locale: &Locale, comparison: &Comparison) -> Option<String> {
     (!names.is_empty()).then(|| locale.sentence("lab-note-neighbours", &[("others", &others)]))
 }
 
+fn on_blocker(locale: &Locale, comparison: &Comparison) -> Option<String> {
+    Some(locale.sentence("lab-end-blocked", &[("name", &comparison.blocker()?.name)]))
+}
+
 fn on_data(locale: &Locale, comparison: &Comparison) -> Option<String> {
     let mut all = comparison.rows().flatten().flat_map(|outcome| &outcome.assumptions);
     let is_new = |own: &&Assumption| {
@@ -292,9 +296,6 @@ fn conclude(
         Conclusion::NothingOffered => (locale.text("lab-end-nothing-offered"), Meaning::Text),
         _ if plan.is_demonstration() => (locale.text("lab-end-demonstration"), Meaning::Text),
         Conclusion::NoWinner => (locale.text("lab-end-no-winner"), Meaning::Text),
-        Conclusion::NothingHelps if !comparison.neighbours().is_empty() => {
-            (locale.text("lab-end-not-alone"), Meaning::Text)
-        }
         Conclusion::NothingHelps => {
             let cost = locale.text(measure(comparison.scale().cost));
             (locale.sentence("lab-end-nothing-helps", &[("measure", &cost)]), Meaning::Text)

@@ -97,12 +97,23 @@ pub(crate) fn explained(
 ) -> Vec<Sentence> {
     let mut sentences = result(locale, plan, account, recording).concat();
     let is_delay = |line: &&Told| {
-        matches!(line.fact, Fact::PreStop {} | Fact::SignalLost { .. } | Fact::SignalIgnored { .. })
+        matches!(
+            line.fact,
+            Fact::PreStop {}
+                | Fact::SignalLost { .. }
+                | Fact::SignalIgnored { .. }
+                | Fact::SignalWaits { .. }
+        )
     };
-    if Deletion::of(plan, account, recording).is_some()
-        && let Some(line) = account.lines.iter().rfind(is_delay)
-    {
-        sentences.insert(1, Line::of(locale, line, account.began_at).sentence());
+    let mut lines = Vec::from_iter(account.lines.iter().filter(|line| line.fact.is_failed_stop()));
+    if lines.is_empty() {
+        lines.extend(account.lines.iter().rfind(is_delay));
+    }
+    if Deletion::of(plan, account, recording).is_some() {
+        sentences.splice(
+            1..1,
+            lines.iter().map(|line| Line::of(locale, line, account.began_at).sentence()),
+        );
     }
     sentences
 }

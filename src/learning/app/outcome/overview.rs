@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use podlab_explain::diagnosis::{diagnose, unwell};
+use podlab_explain::diagnosis::Health;
+use podlab_lab::problems;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_scenario::Scenario;
 use podlab_scenario::experiment::is_stepless;
@@ -34,10 +35,7 @@ pub fn sentences(locale: &Locale, scenario: &Scenario, cluster: &Cluster) -> Vec
         locale.with("experiment-machines", &[("masters", masters.into()), ("nodes", nodes.into())]);
 
     let mut sentences = vec![machines];
-    let own = cluster
-        .loads()
-        .iter()
-        .filter(|it| podlab_cluster::entrance_of(cluster, &it.spec).is_none());
+    let own = cluster.loads().iter().filter(|it| it.spec.route.is_none());
     sentences.extend(own.map(|load| visitors(locale, cluster, load)));
     if cluster.loads().is_empty() {
         // Only a file without steps gets visitors that it does not ask for.
@@ -62,28 +60,19 @@ pub(crate) fn visitors(locale: &Locale, cluster: &Cluster, load: &Load) -> Strin
     locale.with("experiment-visitors", &values)
 }
 
-/// What *why* says of each of the first things that are unwell before any failure.
+/// The first problems that exist before any failure.
 #[must_use]
 pub fn troubles(locale: &Locale, cluster: &Cluster) -> Vec<String> {
     let secrets = podlab_lab::Secrets::of(cluster);
-    let mut causes = Vec::new();
-    let mut sentences = Vec::new();
-    for found in unwell(cluster, TROUBLES_MAX).iter().map(|subject| diagnose(cluster, subject)) {
-        // Where no visitor misses them, the author wants no Pods yet.
-        if found.symptom().finding.id == "workload-zero" {
-            continue;
-        }
-
-        // A Service, its Deployment and their visitors mostly have one cause between them.
+    let problems = problems::in_cluster(cluster, None);
+    let explained = problems.iter().filter_map(|problem| problem.explanation(cluster));
+    let sentences = explained.filter(|found| found.health == Health::Unwell).map(|found| {
         let [symptom, cause] = [found.symptom(), found.cause()]
-            .map(|it| locale.finding(&secrets.hide_in(it.finding.clone())));
-        if !causes.contains(&cause) {
-            let finding = if symptom == cause { symptom } else { format!("{symptom} {cause}") };
-            sentences.push(locale.sentence("experiment-unwell", &[("finding", &finding)]));
-            causes.push(cause);
-        }
-    }
-    sentences
+            .map(|link| locale.finding(&secrets.hide_in(link.finding.clone())));
+        let finding = if symptom == cause { symptom } else { format!("{symptom} {cause}") };
+        locale.sentence("experiment-unwell", &[("finding", &finding)])
+    });
+    sentences.take(TROUBLES_MAX).collect()
 }
 
 /// The workloads and quotas that are not the cluster's own.

@@ -129,7 +129,9 @@ pub(crate) fn earlier(locale: &Locale, finding: &Message) -> String {
 }
 
 pub(crate) fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
-    let measure = account.outcome.requests_lost;
+    let mut measure = account.outcome.requests_lost;
+    measure.own = account.outcome.certainly_lost();
+
     let sent = account.clients.iter().map(|client| client.sent).sum();
     // That invented requests succeed says nothing where the program's own behaviour decides.
     let is_success_news = sent > 0 && !is_unknown(account);
@@ -160,6 +162,9 @@ pub(crate) fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
                 );
             }
         }
+        Ok(0) | Err(_) if has_ended && outcome.lost_if_assumed > 0 => {
+            say("lab-lost-none-for-certain", &[("sent", &sent)], Meaning::Text)
+        }
         Ok(0) if has_ended && is_success_news && lost_otherwise == 0 => {
             say("lab-lost-none", &[("sent", &sent)], Meaning::Good);
             if account.unreached.is_some() {
@@ -184,6 +189,7 @@ pub(crate) fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
             say(id, &[("lost", &count(lost))], Meaning::Muted);
         }
     }
+    sentences.extend(assumptions::further_losses(locale, outcome));
     sentences
 }
 
@@ -195,6 +201,16 @@ pub(crate) fn setup_loss(locale: &Locale, account: &Account) -> Option<Sentence>
 /// Whether podlab cannot tell how real requests would fare.
 pub(crate) fn is_unknown(account: &Account) -> bool {
     matches!(account.outcome.unknown(), Some(Behaviour::Load | Behaviour::Cpu | Behaviour::Disk))
+}
+
+/// Whether what the failure's title names has not happened.
+#[must_use]
+pub fn lacks_premise(account: &Account) -> bool {
+    !is_unknown(account)
+        && account.earlier.is_none()
+        && account
+            .missing_symptom
+            .is_some_and(|symptom| !matches!(symptom, Symptom::Outage | Symptom::Slow))
 }
 
 pub(crate) fn missing_symptom(locale: &Locale, account: &Account) -> Option<Sentence> {
@@ -291,7 +307,7 @@ fn costs(locale: &Locale, plan: Option<&Plan>, account: &Account) -> Vec<Sentenc
 /// `/ 0 of 600; /order 58 of 60`
 fn by_client(locale: &Locale, account: &Account) -> String {
     let shares = account.clients.iter().map(|client| {
-        let (lost, sent) = (count(client.lost), count(client.sent));
+        let (lost, sent) = (count(client.lost - client.lost_if_assumed), count(client.sent));
         let values = [("name", &*client.address), ("lost", &lost), ("sent", &sent)];
         locale.sentence("lab-lost-of-client", &values)
     });

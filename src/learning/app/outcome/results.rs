@@ -423,6 +423,11 @@ pub fn brief_ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
 #[must_use]
 pub fn ending(locale: &Locale, programme: &Programme) -> Vec<Sentence> {
     let mut sentences = vec![standing::sentence(locale, programme.recording())];
+    // The list of problems has the causes.
+    if programme.scenario.own_manifests().is_some() {
+        return sentences;
+    }
+
     sentences.extend(
         programme.last_causes.iter().map(|it| Sentence::new(locale.finding(it), Meaning::Text)),
     );

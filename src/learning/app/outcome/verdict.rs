@@ -39,11 +39,11 @@ pub fn conclusion(locale: &Locale, run: &RunVerdict<'_>) -> Option<Sentence> {
         RunStatus::Passed => {
             return Some(Sentence::new(counted("experiment-all-met", expectations), Meaning::Good));
         }
-        RunStatus::Invalid => counted("experiment-some-impossible", impossible),
+        RunStatus::Invalid if impossible > 0 => counted("experiment-some-impossible", impossible),
         RunStatus::Failed if missed == 0 && mishaps.is_empty() => {
             locale.text("experiment-strict-failed")
         }
-        RunStatus::Failed => {
+        RunStatus::Failed | RunStatus::Invalid => {
             let each =
                 mishaps.iter().map(|(name, count)| counted(&format!("mishaps-{name}"), *count));
             let mut sentences = Vec::from_iter(each);
@@ -131,6 +131,7 @@ pub(crate) fn mishap(locale: &Locale, mishap: &Mishap) -> Sentence {
         Mishap::VariantRefused { name, error } => {
             locale.sentence(&id, &[("name", name), ("error", error)])
         }
+        Mishap::Rejected { name } => locale.sentence("problem-rejected", &[("name", name)]),
         Mishap::NotReady { workload } => {
             locale.sentence(&id, &[("name", &words::target(workload))])
         }
@@ -144,6 +145,7 @@ fn mishap_name(mishap: &Mishap) -> &'static str {
         Mishap::CommandFailed { .. } => "command-failed",
         Mishap::CommandNotRun { .. } => "command-not-run",
         Mishap::EntryNotRun => "entry-not-run",
+        Mishap::Rejected { .. } => "rejected",
         Mishap::RepairRefused { .. } => "repair-refused",
         Mishap::VariantRefused { .. } => "variant-refused",
         Mishap::NotReady { .. } => "not-ready",

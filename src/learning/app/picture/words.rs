@@ -142,6 +142,7 @@ impl Look<'_> {
             Loss::TimedOut => "picture-loss-timeout",
             Loss::Denied => "picture-loss-denied",
             Loss::Untrusted => "picture-loss-untrusted",
+            Loss::AssumedCall => "picture-loss-assumed",
         })
     }
 

@@ -9,7 +9,7 @@ use crate::context::Context;
 use crate::dashboard::history::History;
 use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
-use crate::dashboard::{actions, chart, fixes, panel, repair};
+use crate::dashboard::{actions, chart, file_fix, fixes, own_notice, panel, repair};
 use crate::locale::minutes_and_seconds;
 use crate::outcome::time_chart::{Look, Piece, Row, TimeChart};
 
@@ -75,6 +75,7 @@ pub fn status(scene: &Scene<'_>, status: &Status) -> Vec<Block> {
         blocks.extend(row.quotation.as_ref().map(|quotation| Block::Text(quotation.to_string())));
     }
     blocks.extend(status.verdict(scene).map(|(text, _)| line(&text)));
+    blocks.extend(own_notice::of(scene).map(Block::Text));
     // In a lesson, a number is an answer.
     if scene.active.session.lesson().is_sandbox() {
         blocks.extend(remedies(scene));
@@ -104,7 +105,9 @@ fn remedies(scene: &Scene<'_>) -> impl Iterator<Item = Block> {
         fixes::Offer::Testing => choice("9", scene.context.text("dashboard-key-fix")),
         offer => choice("9", offer.label(scene)),
     });
-    repair.into_iter().chain(fix)
+    let of_file =
+        file_fix::offered(scene).map(|fix| choice("fix-file", file_fix::label(scene, &fix)));
+    repair.into_iter().chain(fix).chain(of_file)
 }
 
 fn choice(line: &str, label: String) -> Block {

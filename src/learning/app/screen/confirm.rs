@@ -37,6 +37,11 @@ impl Screen for Confirm {
         let remarks = self.paragraphs.iter().map(remark).collect();
         let [yes, no] = self.answers_or(["page-yes", "page-no"]);
         let buttons = vec![button(no, Key::Back), button(yes, Key::Enter).main_if(true)];
-        Dialog { title: self.title(context), remarks, buttons, ..Dialog::default() }.into()
+        let listing = self
+            .listing
+            .iter()
+            .map(|line| Remark { text: line.text.clone(), meaning: line.meaning })
+            .collect();
+        Dialog { title: self.title(context), remarks, listing, buttons, ..Dialog::default() }.into()
     }
 }

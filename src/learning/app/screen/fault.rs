@@ -174,6 +174,7 @@ impl Screen for FaultPalette {
         let back = self.targets.as_ref().map(|_| button("page-back", Key::Back));
         let remarks = preview(context, &rows, cursor).into_iter();
         Dialog {
+            listing: Vec::new(),
             title: self.targets.as_ref().map_or(self.title(context), |(it, _)| context.text(it)),
             filter: Some(context.text("fault-type")),
             rows: shown.collect(),

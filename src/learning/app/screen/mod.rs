@@ -29,6 +29,7 @@ mod objects;
 pub mod open;
 pub mod reference;
 pub mod scroll;
+pub mod survival;
 pub mod table;
 pub mod tasks;
 pub mod text;

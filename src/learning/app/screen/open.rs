@@ -5,7 +5,7 @@ use std::ops::{Deref, DerefMut};
 use super::{
     Screen, alerts, challenge, class, cluster, compare, consent, dashboard, dns, editor, events,
     failures, fault, filter, flows, hall, help, home, inspect, inspector, load, namespaces,
-    network, reference, table, tasks, text, trace, tree, usage, users, why,
+    network, reference, survival, table, tasks, text, trace, tree, usage, users, why,
 };
 use crate::command::dialog::{Confirm, Menu};
 
@@ -64,6 +64,7 @@ screens! {
     Trace(trace::TraceScreen),
     Users(users::UsersScreen),
     Flows(flows::FlowsScreen),
+    Survival(survival::SurvivalScreen),
     Load(load::LoadScreen),
     Usage(usage::UsageScreen),
     Alerts(alerts::AlertsScreen),

@@ -283,8 +283,9 @@ impl Attempts {
 
         let key = self.key(opened);
 
-        // A card takes a minute or two, and is drawn anew each time.
+        // A card takes a minute or two, and is drawn anew each time. Own manifests may hold Secrets.
         if !self.is_viewing
+            && opened.own_manifests().is_none()
             && CardDraw::of(session.scenario()).is_none()
             && let Some(store) = &mut self.store
         {

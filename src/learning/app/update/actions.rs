@@ -11,6 +11,7 @@ use crate::dashboard::scene::Scene;
 use crate::guidance::selection;
 use crate::model::App;
 use crate::screen_name::ScreenName;
+use crate::state::lab::survival::Survival;
 
 use crate::state::active_session::ActiveSession;
 use crate::state::lab::LabCommand;
@@ -103,7 +104,28 @@ pub(super) fn fix(app: &mut App) -> Outcome {
     if has_chosen && app.workspace.contains(ScreenName::Prevent) {
         return lab::execute(app, LabCommand::ApplyProtection);
     }
+
     pursue_fix(app)
+}
+
+/// Begins the tests for the table, unless that is up to date or a failure is being played.
+pub(super) fn survive(app: &mut App) -> Outcome {
+    let Some(active) = &mut app.active else { return Ok(()) };
+    let lab = &mut active.view.lab;
+    let (actions, is_broken) = (lab.live.actions().count(), lab.live.broken().next().is_some());
+    if is_broken && lab.survival.is_none() {
+        return Err(app.locale.text("survival-repair-first"));
+    }
+
+    if !is_broken && lab.survival.as_ref().is_none_or(|survival| survival.is_outdated(actions)) {
+        active.session.look_at_present();
+        let survival = Survival::new(&active.session, actions);
+        if survival.rows.is_empty() {
+            return Err(app.locale.text("survival-nothing"));
+        }
+        lab.survival = Some(survival);
+    }
+    Ok(())
 }
 
 /// Takes the next step towards the fix that the user has asked for.

@@ -7,8 +7,8 @@ use podlab_session::{Fault, Session};
 
 use super::navigation::Purpose;
 use super::{
-    Outcome, actions, class, experiment, guide, lab, leaving, navigation, objects, pages,
-    questions, rerun, saving, shell, time, typing, why,
+    Outcome, actions, calls, class, experiment, file_fix, guide, lab, leaving, navigation, objects,
+    pages, questions, rerun, saving, shell, time, typing, why,
 };
 use crate::class::ClassLink;
 use crate::command::class::ClassCommand;
@@ -37,6 +37,7 @@ use crate::state::lab::{Lab, LabCommand, Saved};
 use crate::state::terminals::Terminals;
 use crate::state::time_command::TimeCommand;
 use crate::symbols::Meaning;
+use crate::view_name::View;
 use crate::wording::fault_effect;
 
 /// Offers a command to the screen in front, and else carries it out.
@@ -296,7 +297,19 @@ pub(super) fn carry_out(app: &mut App, command: Command) -> Outcome {
         Command::InjectFault(fault) => inject_fault(app, fault)?,
         Command::Add(addition) => actions::add(app, addition)?,
         Command::Repair => actions::repair(app)?,
+        Command::Fix if file_fix::is_only_fix(app) => file_fix::ask(app)?,
         Command::Fix => actions::fix(app)?,
+        Command::Survive => {
+            actions::survive(app)?;
+            navigation::show_view(app, View::Survival)?;
+        }
+        Command::FixFile => file_fix::ask(app)?,
+        Command::ApplyFileFix(fix) => file_fix::apply(app, &fix.0)?,
+        Command::SwitchCall { caller, service } => {
+            let next = calls::switch(app, &caller, &service)?;
+            carry_out(app, next)?;
+        }
+        Command::RunWithCalls { scenario, message } => calls::run(app, &scenario.0, message)?,
         Command::Protect { index, value } => actions::protect(app, index, value)?,
         Command::RunAgain if lab_of(app).is_some_and(|lab| experiment_in_focus(lab).is_some()) => {
             experiment::run_again(app)?

@@ -4,15 +4,16 @@
 //! | module | its job |
 //! |---|---|
 //! | [`computer`] [`course`] [`language`] [`review`] [`demonstration`] [`exam_start`] | the user's files, and what is set up around a session |
-//! | [`guide`] [`why`] `lab` `actions` | go on; ask why; break and repair |
+//! | [`guide`] [`why`] `lab` `actions` [`file_fix`] | go on; ask why; break and repair; correct a manifest |
 //! | `hook` [`shell`] `typing` | the lines that podlab answers itself; the terminals; keys for them |
 //! | [`class`] `rerun` `saving` `sessions` [`leaving`] | a class; open, save and end a session |
-//! | `navigation` `objects` `pages` `experiment` [`questions`] `time` | open and close; look at an object; ask first; move through time |
+//! | `navigation` `calls` `objects` `pages` `experiment` [`questions`] `time` | open and close; switch a call; look at an object; ask first; move through time |
 //! | `execute` | has an arm for each command |
 //! | `words` `news` | answer the words of the shell; react to what has happened in the session |
 //! | `class_sync` `host` [`saved_file`] `setup` `tick` | what the program around the app calls |
 
 mod actions;
+mod calls;
 pub mod class;
 mod class_sync;
 pub mod computer;
@@ -21,6 +22,7 @@ pub mod demonstration;
 pub mod exam_start;
 mod execute;
 mod experiment;
+pub mod file_fix;
 pub mod guide;
 mod hook;
 mod host;

@@ -51,7 +51,10 @@ pub fn reload(app: &mut App, file: &str, saved: Result<Arc<Scenario>, String>) {
     app.is_dirty = true;
 
     // Editors write their own files into the folder, and may save a file unchanged.
-    if saved.as_ref().is_ok_and(|scenario| scenario.text == opened.text) {
+    if saved
+        .as_ref()
+        .is_ok_and(|scenario| scenario.text == opened.text && scenario.files() == opened.files())
+    {
         return;
     }
     match saved.and_then(|scenario| open(app, &scenario)) {
@@ -72,7 +75,15 @@ fn open(app: &App, scenario: &Arc<Scenario>) -> Result<Session, String> {
     if !is_stepless(scenario) {
         return Err(app.locale.text("saved-file-is-lesson"));
     }
-    let mut session = app.new_session(scenario).map_err(|error| error.to_string())?;
+    // The calls that the user has switched off stay so, unless the files no longer have them.
+    let switched = app
+        .session()
+        .map(|old| &old.scenario().spec().workloads)
+        .filter(|all| !all.is_empty() && scenario.own_manifests().is_some());
+    let kept = switched.map(|workloads| scenario.with_workloads(workloads.clone())).transpose()?;
+    let kept = kept.and_then(|scenario| app.new_session(&Arc::new(scenario)).ok());
+    let mut session =
+        kept.map_or_else(|| app.new_session(scenario), Ok).map_err(|error| error.to_string())?;
     if let Some(old) = app.session() {
         session.pace_mut().set_speed(old.pace().speed());
     }

@@ -76,6 +76,7 @@ impl App {
         self.notifier.begin(&session, opening);
         let is_progress = !self.attempts.is_viewing
             && !is_demonstration
+            && origin.opened.own_manifests().is_none()
             && self.lesson_list.begin(&origin.opened);
 
         self.sessions_opened += 1;

@@ -51,6 +51,7 @@ impl App {
             screen.work(&self.context());
             self.is_dirty = true;
         }
+        super::file_fix::look_ahead(self);
         if self.work_in_lab() {
             self.is_dirty = true;
             news::follow(self);

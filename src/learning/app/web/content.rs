@@ -136,6 +136,8 @@ pub struct Dialog {
     pub filter: Option<String>,
     pub rows: Vec<Row>,
     pub remarks: Vec<Remark>,
+    /// Lines of a file, whose columns matter.
+    pub listing: Vec<Remark>,
     pub buttons: Vec<Button>,
 }
 

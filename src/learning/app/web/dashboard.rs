@@ -13,7 +13,7 @@ use crate::dashboard::history::History;
 use crate::dashboard::narration::{self, Clock, Narration};
 use crate::dashboard::scene::Scene;
 use crate::dashboard::status::Status;
-use crate::dashboard::{actions, chart, repair};
+use crate::dashboard::{actions, chart, file_fix, own_notice, repair};
 use crate::guidance::{selection, timed_event};
 use crate::outcome::time_chart::TimeChart;
 use crate::remark::Remark;
@@ -108,14 +108,17 @@ impl Outcome {
             return Some(Self::in_lesson(&Scene::of(context)?));
         }
 
-        let scene = context
-            .is_sandbox()
-            .then(|| Scene::of(context))?
-            .filter(|it| !it.picture.is_empty() || it.steps().next().is_some())?;
+        let scene = context.is_sandbox().then(|| Scene::of(context))?.filter(|it| {
+            !it.picture.is_empty() || it.steps().next().is_some() || it.sight().own.is_some()
+        })?;
         let (status, history) = (Status::of(&scene), History::of(&scene));
         let clock = Narration::of(&scene).map(|narration| narration.clock);
         let of_clock = clock.and_then(|clock| Some((clock.text(&scene)?, Meaning::Accent)));
-        let hint = fixes::hint(&scene).or(of_clock).map(|(text, meaning)| Remark { text, meaning });
+        let notice = || Some((own_notice::of(&scene)?, Meaning::Muted));
+        let hint = fixes::hint(&scene)
+            .or(of_clock)
+            .or_else(notice)
+            .map(|(text, meaning)| Remark { text, meaning });
         let result = status.is_healthy().then(|| match history.featured() {
             Some(row) => row.paragraph(&scene),
             None => narration::introduction(&scene).unwrap_or_else(|| status.invitation(&scene)),
@@ -134,7 +137,12 @@ impl Outcome {
         let speed = speed.and_then(Clock::offer);
         let speed = speed.map(|id| Button::new(context.text(id), WebCommand::ToggleFasterWaits));
         let undo = undo.filter(|_| scene.steps().next().is_some());
-        let buttons = remedies(&scene).chain(undo).chain(speed);
+        let of_file = file_fix::offered(&scene).map(|fix| {
+            Button::new(file_fix::label(&scene, &fix), WebCommand::Press { key: Key::FixFile })
+        });
+        let survive =
+            scene.sight().own.and_then(|_| buttons::press(context, "view-survival", Key::Survive));
+        let buttons = remedies(&scene).chain(of_file).chain(survive).chain(undo).chain(speed);
         Some(Self {
             title: Some(title(&scene, &status)),
             verdict: status.verdict(&scene).map(|(text, meaning)| Remark { text, meaning }),
@@ -200,7 +208,7 @@ fn problem_rows(scene: &Scene<'_>, status: &Status, room: usize) -> Vec<ProblemR
         let has_room = shown.len() + usize::from(quotation.is_some()) < room;
         let wraps = is_highlighted && has_room && width(&text) > CHART_COLUMNS;
         ProblemRow {
-            sentence: Remark { text, meaning: row.severity.meaning() },
+            sentence: Remark { text, meaning: Meaning::from(row.severity) },
             is_highlighted,
             lines: if wraps { PARAGRAPH_LINES } else { 1 },
             cause: row.causes.first().cloned(),

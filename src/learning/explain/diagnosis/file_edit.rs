@@ -33,6 +33,19 @@ pub struct FileEdit {
 }
 
 impl FileEdit {
+    /// Strategic merge patches of an object, as one change of its manifest.
+    #[must_use]
+    pub fn of_patches(cluster: &Cluster, object: &ObjectKey, patches: &[Value]) -> Option<Self> {
+        let (old, schema) =
+            (cluster.object(object)?.to_value(), || Schema::for_kind(object.kind.name()));
+        let new = patches
+            .iter()
+            .try_fold(old.clone(), |value, patch| apply_strategic(&value, patch, schema()))
+            .ok()?;
+        let patch = without_order(two_way(&old, &new, schema()).ok()?);
+        Setting::Patch { object: object.clone(), affected: object.clone(), patch }.in_file(cluster)
+    }
+
     /// Does what the learner would do in an editor, and then runs the commands.
     pub(super) fn script(&self) -> String {
         format!(

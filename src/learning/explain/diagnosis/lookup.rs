@@ -35,7 +35,8 @@ pub(super) fn owner_of(cluster: &Cluster, key: &ObjectKey) -> Option<ObjectKey> 
 
 /// The outermost controller of an object, or else the object itself. Pod, Job and CronJob are the
 /// longest line; owners of other kinds may form a circle.
-pub(super) fn workload_of(cluster: &Cluster, key: &ObjectKey) -> ObjectKey {
+#[must_use]
+pub fn workload_of(cluster: &Cluster, key: &ObjectKey) -> ObjectKey {
     let Some(owner) = owner_of(cluster, key) else { return key.clone() };
     owner_of(cluster, &owner).unwrap_or(owner)
 }

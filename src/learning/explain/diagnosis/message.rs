@@ -24,11 +24,37 @@ pub enum Value {
     Number(i64),
 }
 
+/// A line of one of the user's files.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Place {
+    pub file: String,
+    /// From 1.
+    pub line: usize,
+}
+
+impl std::fmt::Display for Place {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "{}:{}", self.file, self.line)
+    }
+}
+
 impl Message {
     /// Whether it is a note that says where the root is written, or what else could be the root.
     #[must_use]
     pub fn is_about_root(&self) -> bool {
         ["origin-", "other-side"].iter().any(|prefix| self.id.starts_with(prefix))
+    }
+
+    /// The file and the line that it names, if it does.
+    #[must_use]
+    pub fn place(&self) -> Option<Place> {
+        let value = |name| self.values.iter().find(|(own, _)| *own == name).map(|(_, value)| value);
+        match (value("file")?, value("line")?) {
+            (Value::Text(file), Value::Number(line)) => {
+                Some(Place { file: file.clone(), line: usize::try_from(*line).ok()? })
+            }
+            _ => None,
+        }
     }
 
     /// Whether both quote the same error. Unlike a name, that has a colon and a space in it.

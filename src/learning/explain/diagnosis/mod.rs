@@ -34,6 +34,7 @@ mod origin;
 mod pod;
 mod refusal;
 mod remedy;
+mod risk;
 mod root;
 mod storage;
 mod subject;
@@ -53,16 +54,18 @@ use podlab_engine::Sort;
 
 pub use field::Field;
 pub use file_edit::FileEdit;
+pub use lookup::workload_of;
 pub use manifest::{Hunk, Overwritten, Slip, overwritten, sent_files, slips};
-pub use message::{Message, Sentences, Value};
+pub use message::{Message, Place, Sentences, Value};
 pub use network::visitors::stands_for;
 pub use origin::HomeFile;
 pub use pod::{Aspect, Guess, handle_signal, is_handler_assumed, stand_in_images};
 pub use refusal::typed::is_complaint;
 pub use remedy::{Change, Remedy};
+pub use risk::{Risk, risks, unexpanded_variable};
 pub use root::{Culprit, Root};
 pub use subject::{Subject, SubjectError};
-pub use survey::{call_of_command, has_failed_since, last_failure, unwell};
+pub use survey::{call_of_command, has_failed_since, last_failure, unwell, unwell_objects};
 pub use texts::{TEXTS, Texts};
 pub use trial::{Outcome, Trial};
 pub use written::{Written, written};
@@ -115,6 +118,11 @@ impl Diagnosis {
         self.links.last().expect("a verdict has a finding")
     }
 
+    /// Puts its remedies into the learner's files, where their objects have one.
+    pub fn find_files(&mut self, cluster: &Cluster) {
+        self.remedies.iter_mut().for_each(|remedy| remedy.find_file(cluster));
+    }
+
     /// The slips of a refused manifest, if that is what was found. The first is the cause.
     #[must_use]
     pub fn slips(&self) -> &[Slip] {
@@ -139,7 +147,7 @@ pub fn diagnose_with_guess(cluster: &Cluster, subject: &Subject) -> (Diagnosis, 
 #[must_use]
 pub fn answer(cluster: &Cluster, subject: &Subject) -> Diagnosis {
     let (mut diagnosis, _) = follow(cluster, subject, network::visitors::examine(cluster, subject));
-    diagnosis.remedies.iter_mut().for_each(|remedy| remedy.find_file(cluster));
+    diagnosis.find_files(cluster);
     diagnosis
 }
 

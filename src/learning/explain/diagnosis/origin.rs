@@ -8,8 +8,8 @@ use podlab_machine::fs::{Directory, Node};
 use podlab_model::core::LimitRange;
 use podlab_model::well_known::LAST_APPLIED_ANNOTATION;
 use podlab_model::yaml::{self, Document};
-use podlab_model::{Kind, Meta, Object, ObjectKey};
-use serde_json::Value;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Quantity};
+use serde_json::{Value, json};
 
 use super::field::Field;
 use super::lookup::in_namespace;
@@ -87,7 +87,11 @@ pub(super) fn home_files(cluster: &Cluster, is_wanted: &dyn Fn(&str) -> bool) ->
                 _ if found.len() == FILES_MAX => return,
                 Node::Directory(inner) => add(inner, &format!("{path}{name}/"), is_wanted, found),
                 Node::File(file) if is_wanted(name) && file.len() <= FILE_BYTES_MAX => {
-                    let text = String::from_utf8_lossy(&file.bytes()).into_owned();
+                    // kubectl could not have read it either.
+                    let Ok(text) = podlab_model::text::decode(&file.bytes()).map(String::from)
+                    else {
+                        continue;
+                    };
                     found.push(HomeFile { path: format!("{path}{name}"), text });
                 }
                 Node::File(_) | Node::Link(_) => {}
@@ -136,7 +140,7 @@ pub(super) fn in_files(cluster: &Cluster, field: &Field) -> Option<Message> {
 }
 
 fn is_yaml(name: &str) -> bool {
-    name.ends_with(".yaml") || name.ends_with(".yml")
+    [".yaml", ".yml", ".json"].iter().any(|ending| name.ends_with(ending))
 }
 
 /// When kubectl was last given this file, or else its folder.
@@ -295,7 +299,15 @@ fn is_part_of(written: &Value, stored: &Value) -> bool {
             own.len() == all.len() && own.iter().zip(all).all(|(one, other)| is_part_of(one, other))
         }
         (Value::Null, _) => true,
-        _ => scalar_text(written) == scalar_text(stored),
+        // The API omits an empty value, and writes `0.5` as `500m`.
+        (_, Value::Null) => {
+            [json!(""), json!(false), json!(0), json!([]), json!({})].contains(written)
+        }
+        _ => {
+            let quantity = |value| Quantity::parse(&scalar_text(value)?).ok();
+            scalar_text(written) == scalar_text(stored)
+                || quantity(written).is_some_and(|own| Some(own) == quantity(stored))
+        }
     }
 }
 

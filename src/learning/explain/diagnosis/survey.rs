@@ -3,11 +3,13 @@
 use podlab_cluster::Cluster;
 use podlab_cluster::kubectl::last_failed_command;
 use podlab_engine::SimTime;
-use podlab_model::{Kind, Meta};
+use podlab_model::apiextensions::CustomResourceDefinition;
+use podlab_model::custom_kind::kinds_of;
+use podlab_model::{Kind, Meta, Object};
 
 use super::examine::examine;
 use super::refusal::typed::{TypedFailure, connection_of};
-use super::{Health, Subject, diagnose};
+use super::{Diagnosis, Guess, Health, Subject, follow, network};
 
 /// What people deploy and call, with the nodes last: those are more often a cause than a symptom.
 const KINDS: [Kind; 12] = [
@@ -24,6 +26,24 @@ const KINDS: [Kind; 12] = [
     Kind::Namespace,
     Kind::Node,
 ];
+/// What those rely on. A problem here may have no symptom yet.
+const SUPPORTING_KINDS: [Kind; 14] = [
+    Kind::ReplicaSet,
+    Kind::ReplicationController,
+    Kind::PersistentVolume,
+    Kind::StorageClass,
+    Kind::IngressClass,
+    Kind::NetworkPolicy,
+    Kind::PodDisruptionBudget,
+    Kind::ResourceQuota,
+    Kind::LimitRange,
+    Kind::RoleBinding,
+    Kind::ClusterRoleBinding,
+    Kind::MutatingWebhookConfiguration,
+    Kind::ValidatingWebhookConfiguration,
+    Kind::APIService,
+];
+
 /// Of one kind, no more are examined. podlab's own limit, which keeps a large cluster quick.
 const EXAMINED_MAX: usize = 200;
 
@@ -43,12 +63,36 @@ pub fn unwell(cluster: &Cluster, count: usize) -> Vec<Subject> {
     let bare = bare.take(EXAMINED_MAX).map(|node| Subject::Machine(node.name.clone()));
 
     let subjects = loads.chain(objects).chain(bare);
-    let unwell = subjects.filter(|subject| {
-        let verdict = examine(cluster, subject);
-        let is_suspect = verdict.health != Health::Healthy && !verdict.is_minor;
-        is_suspect && diagnose(cluster, subject).health == Health::Unwell
+    subjects.filter(|subject| diagnose_if_unwell(cluster, subject).is_some()).take(count).collect()
+}
+
+/// The diagnosis of every object that is unwell and wanted, with the guess on which it rests.
+#[must_use]
+pub fn unwell_objects(
+    cluster: &Cluster,
+    is_wanted: &dyn Fn(&Object) -> bool,
+) -> Vec<(Diagnosis, Option<Guess>)> {
+    let definitions = cluster.all::<CustomResourceDefinition>();
+    let custom = definitions.iter().flat_map(|definition| kinds_of(definition));
+    let kinds = KINDS
+        .into_iter()
+        .chain(SUPPORTING_KINDS)
+        .chain(custom.filter(|kind| network::examines(*kind)));
+
+    let objects = kinds.flat_map(|kind| {
+        let all = cluster.objects(kind).into_iter();
+        all.filter(|object| object.meta().controller().is_none() && is_wanted(object))
+            .take(EXAMINED_MAX)
     });
-    unwell.take(count).collect()
+    objects.filter_map(|object| diagnose_if_unwell(cluster, &object.key().into())).collect()
+}
+
+fn diagnose_if_unwell(cluster: &Cluster, subject: &Subject) -> Option<(Diagnosis, Option<Guess>)> {
+    let verdict = examine(cluster, subject);
+    let is_suspect = verdict.health != Health::Healthy && !verdict.is_minor;
+    is_suspect
+        .then(|| follow(cluster, subject, verdict))
+        .filter(|(found, _)| found.health == Health::Unwell)
 }
 
 /// The learner's last command or request that has failed.

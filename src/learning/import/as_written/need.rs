@@ -8,7 +8,7 @@ use podlab_cluster::Cluster;
 use podlab_explain::diagnosis::{self, Diagnosis};
 use podlab_model::{Kind, ObjectKey};
 
-use super::object::{is_custom, key_of, kind_named, pod_template};
+use super::object::{is_custom, key_of, kind_named, name_of, pod_template};
 use crate::dump::group_of;
 use crate::json::{self, text};
 use crate::references::references;
@@ -109,7 +109,8 @@ impl Need {
         )
     }
 
-    pub(super) fn is_met_by(&self, object: &Value) -> bool {
+    #[must_use]
+    pub fn is_met_by(&self, object: &Value) -> bool {
         let spec = &object["spec"];
         match self {
             // Volumes that are made by hand need no object for their class.
@@ -131,6 +132,15 @@ impl Need {
                 spec["group"] == **group && spec["names"]["kind"] == **kind
             }
         }
+    }
+
+    /// The name of the object whose operator would probably meet it.
+    #[must_use]
+    pub fn maker_among(&self, objects: &[Value]) -> Option<String> {
+        let makes = |object: &&Value| {
+            self.may_be_made_for(object) || is_custom(object) && self.is_met_by(object)
+        };
+        objects.iter().find(makes).map(name_of)
     }
 
     /// Whether the operator of this object would probably meet it. Operators call what they make as

@@ -134,3 +134,13 @@ pub fn has_placeholder(text: &str) -> bool {
         || encloses("<", ">")
         || text.matches("__").count() >= 2
 }
+
+pub(super) fn name_of(object: &Value) -> String {
+    format!("{}/{}", text(&object["kind"]).to_lowercase(), json::name(object))
+}
+
+/// Whether a text has nothing but comments and separators.
+#[must_use]
+pub fn is_blank(text: &str) -> bool {
+    documents(text.as_bytes()).is_some_and(|all| all.iter().all(Value::is_null))
+}

@@ -10,8 +10,10 @@ use podlab_kubectl::file_content;
 use podlab_machine::image::Reference;
 use podlab_model::yaml;
 use podlab_scenario::own_files::Files;
+use podlab_scenario::own_manifests::OwnManifests;
 use podlab_scenario::{Run, Scenario, catalog};
 
+use super::disks::Disks;
 use super::object::pod_template;
 use crate::json::{self, text};
 
@@ -26,6 +28,7 @@ pub struct Sandbox<'a> {
     pub objects: &'a [Value],
     /// The repositories that get a stand-in, although podlab knows them.
     pub doubted: &'a [String],
+    pub disks: Disks,
 }
 
 impl Sandbox<'_> {
@@ -59,8 +62,11 @@ impl Sandbox<'_> {
         let doubted = self.doubted.iter().map(|name| json!({"name": name, "standIn": true}));
         spec["images"] = Value::from_iter(doubted);
 
-        let (add_ons, manifests) = traffic_add_ons(self.objects);
+        let (mut add_ons, mut manifests) = traffic_add_ons(self.objects);
+        add_ons.push(self.disks.add_on());
+        manifests.extend(self.disks.default_class());
         let addons = spec["cluster"]["addons"].as_array_mut().expect("the sandbox has some");
+        addons.retain(|addon| *addon != json!(Addon::DefaultStorageClass));
         addons.extend(add_ons.iter().map(|addon| json!(addon)));
         spec["manifests"] = manifests.into();
 
@@ -70,8 +76,11 @@ impl Sandbox<'_> {
                 commands.iter().map(|command| format!("{command} || true")).collect();
             spec["timeline"] = json!([{"at": format!("-{}s", earlier.as_secs()), "run": script}]);
         }
-        let loaded = podlab_scenario::load(NAME, &yaml::write(&scenario));
-        loaded.map(Arc::new).map_err(|error| error.to_string())
+        let mut loaded = podlab_scenario::load(NAME, &yaml::write(&scenario))
+            .map_err(|error| error.to_string())?;
+        let own = OwnManifests { objects: self.objects.to_vec(), ..OwnManifests::default() };
+        loaded.edit(|spec| spec.own_manifests = Some(Arc::new(own)));
+        Ok(Arc::new(loaded))
     }
 }
 

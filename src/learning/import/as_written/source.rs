@@ -60,14 +60,16 @@ impl Source {
     }
 
     /// What tells it from all others.
-    pub(super) fn path(&self) -> &str {
+    #[must_use]
+    pub fn path(&self) -> &str {
         match self {
             Self::File(path) | Self::FileToCreate(path) | Self::Kustomization(path) => path,
             Self::Chart(it) | Self::RenderedChart(it) => it.values.as_ref().unwrap_or(&it.path),
         }
     }
 
-    pub(super) fn is_file(&self) -> bool {
+    #[must_use]
+    pub fn is_file(&self) -> bool {
         matches!(self, Self::File(_) | Self::FileToCreate(_))
     }
 }

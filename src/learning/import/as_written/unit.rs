@@ -7,6 +7,7 @@ use podlab_explain::diagnosis::{Overwritten, overwritten};
 use podlab_scenario::folder;
 use podlab_scenario::own_files::Files;
 
+use super::disks::Disks;
 use super::object::{decoded, is_for_kubectl, objects_in, pod_template};
 use super::reading::{
     CHART_FILE, Manifests, below, dependencies, document, file_name, is_kustomization, local_path,
@@ -120,7 +121,7 @@ impl Units {
             return Ok(());
         }
 
-        let mut run = Sandbox { files, objects: &[], doubted: &[] }.open(1)?;
+        let mut run = Sandbox { files, objects: &[], doubted: &[], disks: Disks::Cloud }.open(1)?;
         for unit in &mut self.all {
             if let Some(command) = unit.source.build_command()
                 && execute(&mut run, &format!("{command} > {BUILT}")).is_ok()

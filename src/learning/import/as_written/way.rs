@@ -11,8 +11,10 @@ use podlab_kubectl::words::quoted;
 use podlab_model::{Kind, ObjectKey};
 use podlab_scenario::own_files::Files;
 
+use super::disks::Disks;
 use super::grouping::groups;
 use super::need::Need;
+use super::object::name_of;
 use super::object::{decoded, documents, has_placeholder, is_custom, key_of, pod_template};
 use super::reading::{Manifests, below};
 use super::source::Source;
@@ -20,10 +22,6 @@ use super::unit::{Unit, Units};
 use crate::json::{self, text};
 
 /// Classes that come with a cloud, a distribution or a well-known add-on. Another name may be a slip.
-const STORAGE_CLASSES: &str = "gp2 gp3 standard-rwo premium-rwo default managed managed-csi \
-    managed-premium managed-csi-premium azurefile azurefile-csi do-block-storage hcloud-volumes \
-    linode-block-storage local-path hostpath microk8s-hostpath longhorn nfs-client openebs-hostpath \
-    rook-ceph-block";
 const INGRESS_CLASSES: &str = "alb gce gce-internal azure-application-gateway \
     azure/application-gateway webapprouting.kubernetes.azure.com addon-http-application-routing \
     traefik haproxy contour kong istio cilium public openshift-default";
@@ -51,14 +49,6 @@ pub enum Preparation {
     Namespace { name: String, is_in_repository: bool },
     StorageClass(String),
     IngressClass(String),
-}
-
-/// Why a cluster lacks something although the files have thought of it.
-pub enum Absence {
-    /// It is in the files, but was refused or has no Pods.
-    NotRunning,
-    /// The operator of this object would make it.
-    LeftTo(String),
 }
 
 impl Ways {
@@ -176,7 +166,7 @@ impl Way {
                     is_in_repository: self.known_namespaces.contains(&name),
                     name,
                 },
-                Kind::StorageClass if is_among(STORAGE_CLASSES, &name) => {
+                Kind::StorageClass if Disks::of_class(&name).is_some() => {
                     Preparation::StorageClass(name)
                 }
                 Kind::IngressClass if is_among(INGRESS_CLASSES, &name) => {
@@ -196,17 +186,13 @@ impl Way {
         INGRESS_CLASSES.split(' ').any(|it| class == Some(it))
     }
 
+    /// Whether the files define what is needed, although it may not run.
     #[must_use]
-    pub fn absence_of(&self, need: &Need) -> Option<Absence> {
-        let makes = |it: &&Value| need.may_be_made_for(it) || is_custom(it) && need.is_met_by(it);
-        if let Some(maker) = self.objects().find(makes) {
-            return Some(Absence::LeftTo(name_of(maker)));
-        }
-
+    pub fn defines(&self, need: &Need) -> bool {
         let unread = self.units.iter().filter(|unit| unit.built.is_none());
-        let mut texts = unread.flat_map(|unit| unit.files.values()).filter_map(|it| decoded(it));
-        let is_in_unread = texts.any(|text| need.names().iter().all(|name| text.contains(name)));
-        (is_in_unread || self.meets(need)).then_some(Absence::NotRunning)
+        let mut texts =
+            unread.flat_map(|unit| unit.files.values()).filter_map(|file| decoded(file));
+        texts.any(|text| need.names().iter().all(|name| text.contains(name))) || self.meets(need)
     }
 
     /// The objects that stand twice in the plain files, each with the source of the one that stays.
@@ -236,7 +222,8 @@ impl Way {
         self.objects().any(|it| need.is_met_by(it))
     }
 
-    pub(super) fn lacks_kind_of(&self, object: &Value) -> bool {
+    #[must_use]
+    pub fn lacks_kind_of(&self, object: &Value) -> bool {
         is_custom(object) && !Need::all_of(object).iter().all(|need| self.meets(need))
     }
 }
@@ -265,10 +252,6 @@ impl fmt::Display for Preparation {
             Self::IngressClass(name) => write!(f, "ingressclass/{name}"),
         }
     }
-}
-
-fn name_of(object: &Value) -> String {
-    format!("{}/{}", text(&object["kind"]).to_lowercase(), json::name(object))
 }
 
 /// What admits Pods or configures them comes before what has Pods.

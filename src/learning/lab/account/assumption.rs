@@ -154,6 +154,10 @@ fn deciding_behaviour(account: &Account, plan: Option<&Plan>) -> Option<Behaviou
     Some(match failure.and_then(|own| Some((own.symptom?, own.group, own.target))) {
         Some((Symptom::NoMetrics, ..) | (Symptom::Injected, _, Target::Service)) => Behaviour::Load,
         Some((Symptom::Slow, Group::Quotas, _)) => Behaviour::Cpu,
+        // With nothing to undo, the container has passed its own limit, whatever it used before.
+        Some((Symptom::OutOfMemory, ..)) if failure.is_some_and(|own| own.undo.is_empty()) => {
+            return None;
+        }
         Some((Symptom::OutOfMemory, ..)) => Behaviour::Memory,
         _ if has_fact(|fact| matches!(fact, Fact::OutOfMemory { .. })) => Behaviour::Memory,
         _ if is_full && outcome.requests_lost.own == 0 => Behaviour::Disk,

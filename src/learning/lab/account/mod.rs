@@ -85,6 +85,8 @@ pub struct ClientCount {
     pub address: Name,
     pub sent: u64,
     pub lost: u64,
+    /// Those of them that failed only through an assumed call.
+    pub lost_if_assumed: u64,
 }
 
 /// One for each act that is not closed, with what only the cluster can tell.
@@ -147,6 +149,7 @@ impl Account {
             address: recording.clients[*index].address.clone(),
             sent: recording.clients[*index].requests_in(course.period).sent,
             lost: share.lost(Some(*index), share.period),
+            lost_if_assumed: share.lost_if_assumed(Some(*index)),
         });
         let of_focus = spells.iter().filter(|it| recording.workload_of(it.lane) == focus.as_ref());
         let focus_well_at = of_focus.map(|it| it.period.to).max().filter(|it| *it != SimTime::MAX);

@@ -26,7 +26,10 @@ pub struct Outcome {
     /// Whether it might still have recovered when podlab stopped waiting.
     pub is_open: bool,
     pub requests_sent: u64,
+
     pub requests_lost: Measure,
+    /// Those of them that fail only if the placeholders need the calls that podlab has assumed.
+    pub lost_if_assumed: u64,
     /// The 99th percentile of the slowest client.
     pub latency_millis: Option<u64>,
     /// Whether a loss of data would have been noticed.
@@ -75,7 +78,7 @@ pub enum Unmeasured {
     NothingChanged,
     /// The run ended while a timer of Kubernetes could still change the result.
     StillWaiting,
-    /// The requests lack a call that fails, so their result says nothing about the real ones.
+    /// A call has failed since the start, so the requests say nothing about the real ones.
     DroppedCall,
     /// The result is decided by something that podlab does not know about the real program.
     Unknown(Behaviour),
@@ -125,7 +128,7 @@ pub enum Warning {
     Unreached(Arc<str>),
     /// A stand-in still calls the address that this setting had at the start.
     OutdatedCall { workload: Arc<str>, setting: String },
-    /// A stand-in got no answer from this Service at the start, and does without it.
+    /// A stand-in got no answer from this Service at the start.
     UnansweredCall { workload: Arc<str>, service: Arc<str>, cause: Vec<Message> },
     /// The file lists this quota after Pods that it would have refused.
     LateQuota(Arc<str>),
@@ -216,6 +219,7 @@ impl Outcome {
             latency_millis: latency(recording, course.period),
             has_data: watches_data(share),
             requests_lost,
+            lost_if_assumed: share.lost_if_assumed(None).min(requests_lost.own),
             seconds_without_pod: time(Ailment::NoReadyPod, focus.cloned().map(Subject::Workload)),
             seconds_without_target,
             seconds_without_changes: time(Ailment::ReadOnly, Some(Subject::Api)),
@@ -230,6 +234,12 @@ impl Outcome {
     #[must_use]
     pub fn has(&self, kind: &HarmKind) -> bool {
         self.harms.iter().any(|harm| harm.kind == *kind)
+    }
+
+    /// The failed requests without those of the assumed calls. Headlines and rankings use this.
+    #[must_use]
+    pub fn certainly_lost(&self) -> u64 {
+        self.requests_lost.own - self.lost_if_assumed
     }
 
     /// What podlab would have to know about the program to say how real requests would fare.

@@ -188,6 +188,23 @@ impl<'a> Share<'a> {
         own.map(|losses| losses.count).sum()
     }
 
+    /// Those of its failed requests that failed only through an assumed call. Where acts share the
+    /// losses of a period, they share these alike.
+    pub(super) fn lost_if_assumed(&self, client: Option<usize>) -> u64 {
+        let own = self.losses.iter().filter(|losses| {
+            losses.owner == self.owner
+                && self.period.contains(losses.period.from)
+                && client.is_none_or(|client| client == losses.client)
+        });
+        let assumed = own.map(|losses| {
+            let client = &self.recording.clients[losses.client];
+            let (assumed, all) =
+                (client.assumed_losses_in(losses.period), client.requests_in(losses.period).lost);
+            (losses.count * assumed.min(all)).checked_div(all).unwrap_or(0)
+        });
+        assumed.sum()
+    }
+
     /// The failed requests during its turn that have another cause.
     pub(super) fn lost_anyway(&self) -> impl Iterator<Item = &Losses> {
         let repaired_at = self.act.repairs.first().copied().unwrap_or(SimTime::MAX);

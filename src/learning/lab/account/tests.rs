@@ -108,6 +108,7 @@ impl Day {
             service: None,
             patience,
             counts,
+            assumed_losses: Vec::new(),
             durations: Vec::new(),
         });
         self

@@ -44,7 +44,6 @@ impl Baseline {
     pub fn into_comparison(mut self) -> Result<Comparison, LabError> {
         self.advance(u64::MAX);
         let trial = self.trial.expect("it has been started")?;
-        let outcome = trial.programme.only_account()?.outcome.clone();
-        Ok(Comparison::new(self.scenario, &self.before, self.plan, outcome))
+        Ok(Comparison::new(self.scenario, &self.before, self.plan, trial.programme.only_account()?))
     }
 }

@@ -5,9 +5,11 @@
 
 mod baseline;
 mod columns;
+mod fixes;
 mod scale;
 mod series;
 mod setup;
+mod stop_script;
 pub mod suggestions;
 pub mod variants;
 
@@ -19,7 +21,7 @@ use podlab_scenario::failure::{Change, Plan, Protection, Script, Target};
 use podlab_scenario::format::Duration;
 use podlab_scenario::{Run, Scenario, assumptions};
 
-use crate::account::{Behaviour, CALM, HarmKind, Outcome, PATIENCE};
+use crate::account::{Account, Behaviour, CALM, HarmKind, Outcome, PATIENCE};
 use crate::experiment::Programme;
 use crate::production::with_visitors;
 use crate::recorder::{LASTING_KINDS, is_rolled_out};
@@ -27,6 +29,7 @@ use crate::trial::{LabError, Recipe};
 use crate::variant::with_masters;
 pub use baseline::Baseline;
 pub use columns::Column;
+use fixes::Fix;
 use scale::is_harmless;
 pub use scale::{Effect, Range, Scale};
 pub use series::Series;
@@ -44,6 +47,7 @@ pub struct Comparison {
     unchanged: Row,
     pub alternatives: Vec<Alternative>,
     conditions: Arc<Conditions>,
+    blocker: Option<ObjectKey>,
 }
 
 #[derive(Clone)]
@@ -68,6 +72,8 @@ struct Conditions {
     replaces_pods: bool,
     /// Whether some nodes have been given the images of the workload.
     has_cached_images: bool,
+    /// The other workloads that a fix changes.
+    changed: Vec<ObjectKey>,
 }
 
 #[derive(Clone)]
@@ -85,8 +91,8 @@ pub enum Conclusion<'c> {
 }
 
 impl Conditions {
-    fn new(scenario: Arc<Scenario>, mut before: Cluster, plan: Arc<Plan>) -> Self {
-        let protections = plan.failure.protections.iter().filter(|it| it.after.is_none());
+    fn new(scenario: Arc<Scenario>, mut before: Cluster, plan: Arc<Plan>, fixes: &[Fix]) -> Self {
+        let protections = fixes.iter().map(|fix| &fix.protection).filter(|it| it.after.is_none());
         let replaces_pods = protections.flat_map(|it| &it.run).any(Change::is_to_template);
 
         // A rollout leaves the image on another node. The next Pod would then start sooner or later
@@ -95,11 +101,18 @@ impl Conditions {
         for image in plan.site.images().filter(|_| replaces_pods) {
             has_cached_images |= cache_image(&mut before, image);
         }
-        Self { scenario, before, plan, replaces_pods, has_cached_images }
+        let changed = fixes
+            .iter()
+            .flat_map(|fix| &fix.others)
+            .filter_map(|other| other.site.focus())
+            .collect();
+        Self { scenario, before, plan, replaces_pods, has_cached_images, changed }
     }
 
     /// `fix` is put in place before the failure, together with the failure's own preparation.
-    fn setup(&self, fix: Option<&Protection>) -> Result<Setup, LabError> {
+    fn setup(&self, fix: Option<&Fix>) -> Result<Setup, LabError> {
+        let (others, fix) =
+            (fix.map_or(&[][..], |fix| &fix.others), fix.map(|fix| &fix.protection));
         let Self { scenario, before, plan, .. } = self;
         let changes = [&plan.failure.prepare[..], fix.map_or(&[], |fix| &fix.run)].concat();
 
@@ -132,12 +145,13 @@ impl Conditions {
             _ if changes.is_empty() => return Ok(Setup::Ready(before.clone().into())),
             _ => Script::to_protect(plan, &changes),
         };
-        Ok(Setup::by_script(scenario, before, plan, script))
+        Ok(Setup::by_script(scenario, before, plan, script).placing(others))
     }
 
-    fn row(self: &Arc<Self>, protection: Option<&Protection>, baseline: &Outcome) -> Row {
-        let fix = protection.filter(|protection| protection.after.is_none()).cloned();
-        let has_other_masters = fix.as_ref().is_some_and(|fix| fix.masters.is_some());
+    fn row(self: &Arc<Self>, fix: Option<&Fix>, baseline: &Outcome) -> Row {
+        let protection = fix.map(|fix| &fix.protection);
+        let fix = fix.filter(|fix| fix.protection.after.is_none()).cloned();
+        let has_other_masters = fix.as_ref().is_some_and(|fix| fix.protection.masters.is_some());
         let mut plan =
             if has_other_masters { self.plan.anywhere() } else { Plan::clone(&self.plan) };
         plan.failure.prepare.clear();
@@ -190,17 +204,22 @@ impl Comparison {
         scenario: Arc<Scenario>,
         before: &Cluster,
         plan: Arc<Plan>,
-        baseline: Outcome,
+        account: &Account,
     ) -> Self {
-        let conditions = Arc::new(Conditions::new(scenario, before.clone(), plan));
-        let alternatives =
-            Vec::from_iter(conditions.plan.failure.protections.iter().map(|protection| {
-                Alternative {
-                    protection: protection.clone(),
-                    row: conditions.row(Some(protection), &baseline),
-                }
-            }));
-        Self { unchanged: conditions.row(None, &baseline), baseline, alternatives, conditions }
+        let (fixes, baseline) =
+            (fixes::for_account(&scenario, before, &plan, account), account.outcome.clone());
+        let conditions = Arc::new(Conditions::new(scenario, before.clone(), plan, &fixes));
+        let alternatives = Vec::from_iter(fixes.iter().map(|fix| Alternative {
+            protection: fix.protection.clone(),
+            row: conditions.row(Some(fix), &baseline),
+        }));
+        Self {
+            unchanged: conditions.row(None, &baseline),
+            baseline,
+            alternatives,
+            conditions,
+            blocker: fixes::stuck_stateful_set(account).cloned(),
+        }
     }
 
     /// The series that have not ended, in order. Without an alternative there is nothing to run.
@@ -234,6 +253,12 @@ impl Comparison {
             && self.scale().effect_on_size(std::slice::from_ref(&self.baseline)) == Effect::Worse
     }
 
+    /// The StatefulSet whose Pod stays Terminating on the failed node.
+    #[must_use]
+    pub fn blocker(&self) -> Option<&ObjectKey> {
+        self.blocker.as_ref()
+    }
+
     /// The workload that the fixes change, if a failed node has hit others too.
     #[must_use]
     pub fn protected_workload(&self) -> Option<ObjectKey> {
@@ -243,7 +268,7 @@ impl Comparison {
         hit.any(|key| *key != own && LASTING_KINDS.contains(&key.kind)).then_some(own)
     }
 
-    /// The other workloads that a failed node has taken down, and that these fixes are not aimed at.
+    /// The other workloads that a failed node has taken down, unless a fix is aimed at them.
     #[must_use]
     pub fn neighbours(&self) -> Vec<&ObjectKey> {
         let plan = &self.conditions.plan;
@@ -253,7 +278,10 @@ impl Comparison {
                 && matches!(harm.kind, HarmKind::NoReadyPod { .. })
                 && harm.object != own
         });
-        outages.filter_map(|harm| harm.object.as_ref()).collect()
+        outages
+            .filter_map(|harm| harm.object.as_ref())
+            .filter(|key| !self.conditions.changed.contains(key))
+            .collect()
     }
 
     /// The outcomes with nothing changed. Until they are known, that of the account stands for them.
@@ -286,7 +314,7 @@ impl Comparison {
         let scale = self.scale();
         let better = self.tried().filter(|(_, outcomes)| scale.effect(outcomes) == Effect::Better);
         better.min_by_key(|(protection, outcomes)| {
-            let lost = outcomes.iter().map(|it| it.requests_lost.own).max();
+            let lost = outcomes.iter().map(Outcome::certainly_lost).max();
             (protection.after.is_some(), !is_harmless(outcomes), scale.range(outcomes).most, lost)
         })
     }

@@ -64,9 +64,9 @@ impl<'o> Scale<'o> {
         // Where a probe holds a bad release back, a fix is judged by whether it ends that. The requests
         // that its rollout fails are those that any rollout does, and are shown beside the time.
         let is_held_back =
-            reference.iter().all(|outcome| lasts(outcome) && outcome.requests_lost.own == 0);
+            reference.iter().all(|outcome| lasts(outcome) && outcome.certainly_lost() == 0);
         let has_losses =
-            all.any(|outcome| outcome.requests_lost.own > 0 && (!is_held_back || lasts(outcome)));
+            all.any(|outcome| outcome.certainly_lost() > 0 && (!is_held_back || lasts(outcome)));
         let cost = match wanted {
             Cost::Requests if reference.iter().all(|it| it.has(&HarmKind::CommandFailed)) => {
                 Cost::Check
@@ -90,7 +90,7 @@ impl<'o> Scale<'o> {
     /// In requests or in seconds.
     pub(crate) fn size(&self, outcome: &Outcome) -> u64 {
         let size = match self.cost {
-            Cost::Requests => outcome.requests_lost.own,
+            Cost::Requests => outcome.certainly_lost(),
             Cost::Outage => outcome.seconds_without_target,
             Cost::Api => outcome.seconds_without_changes.own,
             Cost::Recovery => whole_seconds(outcome.recovered_after.unwrap_or(outcome.watched)),
@@ -132,7 +132,7 @@ impl<'o> Scale<'o> {
             // An overload may spare the visitors at one instant, and that does not make it harmless.
             let is_clear = self.cost == Cost::Requests
                 && own.most == 0
-                && self.typical(other).requests_lost.own >= CLEAR_LOSS;
+                && self.typical(other).certainly_lost() >= CLEAR_LOSS;
             let ends_outage = self.cost == Cost::Outage && own.most == 0 && others.least > 0;
             is_clear || ends_outage || own.is_clearly_below(others, is_time)
         };

@@ -34,8 +34,8 @@ pub(crate) struct Rollout {
     scenario: Arc<Scenario>,
     script: u64,
     workload: Option<ObjectKey>,
-    /// Until it has been checked that the workload still runs on the node that the failure hits.
-    unplaced: Option<Plan>,
+    /// Until it has been checked that their workloads still run on the node that the failure hits.
+    unplaced: Vec<Plan>,
     /// The indices of the loads that were served before.
     served: Vec<usize>,
     started_at: SimTime,
@@ -57,12 +57,20 @@ impl Setup {
             player: Player::new(scenario, copy, Vec::new()),
             scenario: Arc::clone(scenario),
             script: number,
-            unplaced: Some(plan.clone()),
+            unplaced: vec![plan.clone()],
             workload: plan.site.workload_key(),
             served: (0..cluster.loads().len()).filter(|load| is_served(cluster, *load)).collect(),
             started_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
         }))
+    }
+
+    /// The script also changes the workloads of these plans.
+    pub(super) fn placing(mut self, others: &[Plan]) -> Self {
+        if let Self::RollingOut(rollout) = &mut self {
+            rollout.unplaced.extend_from_slice(others);
+        }
+        self
     }
 
     /// Handles about this many steps of the simulation.
@@ -77,8 +85,8 @@ impl Setup {
         }
 
         let mut cluster = rollout.player.cluster().clone();
-        let plan = rollout.unplaced.take();
-        if let Some(script) = plan.and_then(|plan| Script::to_return_to_node(&plan, &cluster)) {
+        while let Some(plan) = rollout.unplaced.pop() {
+            let Some(script) = Script::to_return_to_node(&plan, &cluster) else { continue };
             (rollout.script, rollout.started_at) = (start(script, &mut cluster), cluster.now());
             rollout.player = Player::new(&rollout.scenario, cluster, Vec::new());
             return Ok(());

@@ -166,9 +166,8 @@ impl Variants {
             Vec::from_iter(suggested.filter(|column| self.effect(column) == Effect::Better));
         helpful.stable_sort_by_key(|column| {
             let wholes = column.outcomes(None).into_iter().flatten();
-            let worst = wholes
-                .map(|whole| (whole.recovered_after.is_none(), whole.requests_lost.own))
-                .max();
+            let worst =
+                wholes.map(|whole| (whole.recovered_after.is_none(), whole.certainly_lost())).max();
             (!column.is_enough(), std::cmp::Reverse(column.scores().min()), worst)
         });
         helpful

@@ -24,7 +24,6 @@ use crate::verdict::{self, Verdict};
 pub(crate) use item::Stage;
 pub use item::{CommandRun, Item};
 use model::Model;
-pub use model::cause_of_call;
 
 /// How often a run that may be over is asked whether it is.
 const REVIEW_INTERVAL: SimDuration = SimDuration::from_secs(5);

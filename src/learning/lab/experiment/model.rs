@@ -2,11 +2,8 @@
 
 use podlab_cluster::{Cluster, stand_ins};
 use podlab_engine::SortedMap;
-use podlab_explain::diagnosis::{Message, Subject};
 use podlab_model::{Kind, ObjectKey};
-use podlab_scenario::assumptions::{
-    OutdatedCall, UnresolvedCall, outdated_call, unresolved_calls, visitors,
-};
+use podlab_scenario::assumptions::{OutdatedCall, assumed_calls, outdated_call, visitors};
 use podlab_scenario::experiment::is_late_quota;
 use podlab_scenario::format::ScenarioSpec;
 
@@ -25,8 +22,10 @@ pub(crate) struct Model {
 impl Model {
     pub(super) fn of(cluster: &Cluster) -> Self {
         let open = visitors::entrances(cluster);
-        let visited =
-            cluster.loads().iter().filter_map(|load| visitors::service_of(cluster, &load.spec));
+        let visited = cluster
+            .loads()
+            .iter()
+            .filter_map(|load| Some(load.spec.route.as_ref()?.service.clone()));
         Self {
             entrances: visited.filter(|key| open.contains(key)).collect(),
             outdated: outdated_call(cluster),
@@ -68,24 +67,18 @@ pub(super) fn warnings_at_start(spec: &ScenarioSpec, cluster: &Cluster) -> Vec<W
         }
     }
 
-    let unresolved = unresolved_calls(cluster);
-    for conduct in stand_ins::assumed(cluster).into_iter().flatten() {
-        warnings.extend(conduct.unanswered.iter().map(|callee| {
-            let is_own = |call: &&UnresolvedCall| {
-                call.workload.name == conduct.workload && call.callee.host == callee.host
-            };
-            let call = unresolved.iter().find(is_own);
-            Warning::UnansweredCall {
-                workload: conduct.workload.clone(),
-                service: callee.service.clone(),
-                cause: call.map_or_else(Vec::new, |call| cause_of_call(cluster, call)),
-            }
-        }));
+    for call in assumed_calls(cluster).into_iter().filter(|call| call.callee.failed_at_start) {
+        let cause = cause_of(cluster, &call.request());
+        warnings.push(Warning::UnansweredCall {
+            workload: call.workload.name,
+            service: call.callee.service,
+            cause,
+        });
     }
     warnings
 }
 
-/// Whether requests reach a placeholder of which a call is left out, because it failed at the start.
+/// Whether requests reach a placeholder with a call that failed at the start.
 pub(super) fn lacks_call(cluster: &Cluster, backends: &SortedMap<ObjectKey, Backend>) -> bool {
     let conducts = stand_ins::assumed(cluster).unwrap_or_default();
     let mut reached = backends.iter().filter(|(_, backend)| backend.is_reached);
@@ -93,14 +86,7 @@ pub(super) fn lacks_call(cluster: &Cluster, backends: &SortedMap<ObjectKey, Back
         conducts.iter().any(|conduct| {
             conduct.workload == key.name
                 && conduct.namespace == key.namespace
-                && !conduct.unanswered.is_empty()
+                && conduct.calls.iter().any(|callee| callee.failed_at_start)
         })
     })
-}
-
-/// What *why* says of a name that does not resolve.
-#[must_use]
-pub fn cause_of_call(cluster: &Cluster, call: &UnresolvedCall) -> Vec<Message> {
-    let url = format!("tcp://{}:{}", call.callee.host, call.callee.port);
-    cause_of(cluster, &Subject::Request { from: call.from.clone(), url })
 }

@@ -45,6 +45,12 @@ pub(super) fn account(recorder: &Recorder, items: &[Item], cluster: &Cluster) ->
         },
         ..Measure::default()
     };
+    outcome.lost_if_assumed = recording
+        .clients
+        .iter()
+        .map(|client| client.assumed_losses_in(recording.period()))
+        .sum::<u64>()
+        .min(outcome.requests_lost.own);
     outcome.requests_sent = requests.sent;
     outcome.latency_millis = latency(recording, recording.period());
     outcome.watched = recording.period().length();

@@ -295,7 +295,7 @@ impl Observer {
         repaired
     }
 
-    /// A fix and the failure that tries it out are one row.
+    /// A fix and the failure that tries it out are one row, unless the fix has cost requests itself.
     fn note_retry(&mut self, action: &mut Action, plan: &Plan) {
         if plan.repeat.is_none() {
             return;
@@ -304,7 +304,8 @@ impl Observer {
             last.item.step().and_then(Step::purpose) == Some(&Purpose::Protect)
         };
         if let Some(fix) = self.actions.last_mut().filter(is_fix) {
-            fix.is_listed = false;
+            fix.is_listed =
+                fix.item.account().is_some_and(|account| account.outcome.requests_lost.own > 0);
         }
 
         let is_same = |earlier: &&Action| {

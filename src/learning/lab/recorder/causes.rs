@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_cluster::workstation::RunElsewhere;
 use podlab_cluster::{Cluster, Fault};
 use podlab_engine::{Cause, CauseId, SimTime};
+use podlab_explain::diagnosis::unexpanded_variable;
 use podlab_explain::pod_termination::split_pod_path;
 use podlab_explain::{Actor, CauseDetail, CauseVerb};
 use podlab_kubelet::probe::ProbeKind;
@@ -78,7 +79,7 @@ impl Reader<'_> {
                 vec![Fact::EndedByKubelet { reason: Arc::clone(reason), message }]
             }
             Some(CauseDetail::PreStopStarted) => vec![Fact::PreStop {}],
-            Some(CauseDetail::PreStopFailed) => self.failed_hook(pod, container),
+            Some(CauseDetail::PreStopFailed { error }) => self.failed_hook(pod, container, error),
             Some(CauseDetail::PreStopCutShort { grace_seconds }) => {
                 vec![Fact::HookCutShort { seconds: *grace_seconds }]
             }
@@ -139,11 +140,19 @@ impl Reader<'_> {
         facts
     }
 
-    fn failed_hook(&self, pod: &Pod, container: &str) -> Vec<Fact> {
-        let mut facts = vec![Fact::HookFailed {}];
+    fn failed_hook(&self, pod: &Pod, container: &str, error: &str) -> Vec<Fact> {
+        let error =
+            error.lines().next().unwrap_or_default().trim_end_matches([' ', ':', '.']).to_owned();
+        // The runtime wraps the error of a command that it cannot start in several of its own.
+        let error = error
+            .split_once("unable to start container process: ")
+            .map_or(error.clone(), |(_, inner)| inner.to_owned());
+        let mut facts = vec![Fact::HookFailed { error }];
         let written = pod.spec.containers.iter().find(|it| it.name == container);
         if written.is_some_and(|it| hook_lacks_shell(self.cluster, pod, it)) {
             facts.push(Fact::HookLacksShell {});
+        } else if let Some(variable) = written.and_then(unexpanded_variable) {
+            facts.push(Fact::HookVariable { variable: variable.to_owned() });
         }
         facts
     }

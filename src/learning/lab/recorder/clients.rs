@@ -5,10 +5,11 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_network::{Load, Outcome};
-use podlab_scenario::assumptions::visitors;
 
 use super::latency::Stopwatch;
-use crate::recording::{Client, Count, Fact, Loss, Recording, Requests, State, Subject};
+use crate::recording::{
+    AssumedLosses, Client, Count, Fact, Loss, Recording, Requests, State, Subject,
+};
 
 /// A client counts as served once it has lost no request for this long.
 const QUIET: SimDuration = SimDuration::from_secs(2);
@@ -27,6 +28,8 @@ struct Meter {
     stopwatch: Stopwatch,
     first: Requests,
     last: Requests,
+    /// How many of its lost requests have failed only through an assumed call.
+    assumed_losses: u64,
     /// How many of the requests from well before the recording have timed out.
     stale: u64,
     /// The losses since a request was last served.
@@ -70,9 +73,10 @@ impl Clients {
                 name,
                 address,
                 lane,
-                service: visitors::service_of(cluster, spec),
+                service: spec.route.as_ref().map(|route| route.service.clone()),
                 patience,
                 counts: Vec::new(),
+                assumed_losses: Vec::new(),
                 durations: Vec::new(),
             });
             let stale = stale_timeouts(load, now);
@@ -81,6 +85,7 @@ impl Clients {
                 stopwatch: Stopwatch::new(index, load, stale),
                 first,
                 last: first,
+                assumed_losses: load.total().of(Outcome::AssumedCall),
                 stale,
                 streak,
                 is_served_since_loss: false,
@@ -137,6 +142,12 @@ impl Clients {
                 lost: meter.last.lost - meter.first.lost,
             };
             recording.clients[index].counts.push(Count { at, requests });
+
+            let assumed = load.total().of(Outcome::AssumedCall);
+            let count = assumed - std::mem::replace(&mut meter.assumed_losses, assumed);
+            recording.clients[index]
+                .assumed_losses
+                .extend((count > 0).then_some(AssumedLosses { at, count }));
         }
     }
 }
@@ -234,6 +245,6 @@ fn loss_of(outcome: Outcome) -> Loss {
         Outcome::TimedOut | Outcome::Denied => Loss::Timeout,
         Outcome::NoName => Loss::NoName,
         Outcome::Untrusted => Loss::Untrusted,
-        Outcome::Wrong | Outcome::Ok => Loss::ErrorPage,
+        Outcome::Wrong | Outcome::AssumedCall | Outcome::Ok => Loss::ErrorPage,
     }
 }

@@ -33,7 +33,8 @@ pub(crate) use findings::{Finding, Findings, cause_of, diagnosis_of, first_troub
 pub(crate) use machines::toleration_of;
 pub(crate) use probes::SILENCE_MIN;
 pub(crate) use services::{Backend, is_dns_used};
-pub(crate) use workloads::{LASTING_KINDS, is_rolled_out};
+pub(crate) use workloads::LASTING_KINDS;
+pub use workloads::is_rolled_out;
 
 use crate::recording::{Fact, Recording, Subject};
 use clients::Clients;

@@ -79,7 +79,8 @@ impl Progress {
 }
 
 /// Whether a workload has all its Pods, of the newest template, and no others.
-pub(crate) fn is_rolled_out(workload: &Object) -> bool {
+#[must_use]
+pub fn is_rolled_out(workload: &Object) -> bool {
     let progress = Progress::of(workload.kind(), &workload.to_value());
     progress.is_uniform() && progress.existing == progress.wanted
 }

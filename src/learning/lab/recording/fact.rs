@@ -86,7 +86,8 @@ podlab_explain::messages! {
 
         "lab-probe-failed" => ProbeFailed { probe: String },
         "lab-pre-stop" => PreStop {},
-        "lab-hook-failed" => HookFailed {},
+        "lab-hook-failed" => HookFailed { error: String },
+        "lab-hook-variable" => HookVariable { variable: String },
         "lab-hook-lacks-shell" => HookLacksShell {},
         "lab-hook-cut-short" => HookCutShort { seconds: u64 },
         /// In these, `container` is `Only` for the only one of its Pod.
@@ -171,7 +172,8 @@ impl Fact {
     pub fn is_failed_stop(&self) -> bool {
         matches!(
             self,
-            Self::HookFailed {}
+            Self::HookFailed { .. }
+                | Self::HookVariable { .. }
                 | Self::HookLacksShell {}
                 | Self::HookCutShort { .. }
                 | Self::LeftFirst { .. }
@@ -220,7 +222,8 @@ impl Fact {
             | Self::Crashed { .. }
             | Self::Struck { .. }
             | Self::Killed { .. }
-            | Self::HookFailed {}
+            | Self::HookFailed { .. }
+            | Self::HookVariable { .. }
             | Self::BudgetBlocks { .. }
             | Self::DataInPod { .. }
             | Self::MarkerLost {}

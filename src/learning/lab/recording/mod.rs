@@ -125,6 +125,8 @@ pub struct Client {
     pub(crate) patience: SimDuration,
     /// Its own counters, from zero at the beginning. A request counts when it ends.
     pub(crate) counts: Vec<Count>,
+    /// The requests that failed only through an assumed call. `counts` has them as lost.
+    pub(crate) assumed_losses: Vec<AssumedLosses>,
     /// In the order of time.
     pub(crate) durations: Vec<Durations>,
 }
@@ -373,4 +375,28 @@ pub(crate) fn percentile(counts: &SortedMap<u64, u64>, percent: u64) -> Option<u
         left -= count;
     }
     None
+}
+
+/// The requests that have failed through an assumed call since the observation before.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct AssumedLosses {
+    pub(crate) at: SimTime,
+    pub(crate) count: u64,
+}
+
+impl Client {
+    /// How many requests failed only through an assumed call.
+    #[must_use]
+    pub(crate) fn assumed_losses_in(&self, period: Period) -> u64 {
+        let own = self.assumed_losses.iter().filter(|losses| period.contains(losses.at));
+        own.map(|losses| losses.count).sum()
+    }
+}
+
+impl Recording {
+    /// The state of a subject at an instant, with all that has happened in that instant.
+    #[must_use]
+    pub fn state_at(&self, subject: &Subject, at: SimTime) -> Option<&State> {
+        Some(self[self.find(subject)?].state_before(at + SimDuration::from_micros(1)))
+    }
 }

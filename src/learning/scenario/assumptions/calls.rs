@@ -1,4 +1,4 @@
-//! Works out whom each stand-in calls, so that a healthy application stays healthy.
+//! Works out from its settings whom each stand-in calls.
 
 use std::collections::VecDeque;
 use std::net::SocketAddr;
@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use podlab_cluster::trace::{LookupFailure, PathEnd, Source};
 use podlab_cluster::{Cluster, stand_ins};
 use podlab_engine::{SortedMap, SortedSet};
+use podlab_explain::diagnosis::Subject;
 use podlab_machine::runtime::stand_in::{Callee, Conduct, server_for};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -123,15 +124,13 @@ impl Graph<'_> {
         conduct: &mut Conduct,
     ) {
         for mention in mentions::of(&setting.name, &setting.value) {
-            let Some(Call { mut callee, servers }) = self.call(caller, mention) else {
-                let unresolved = self.unresolved(caller, setting, mention).filter(|_| !is_shared);
-                let is_new =
-                    |new: &Callee| conduct.unanswered.iter().all(|old| old.host != new.host);
-                let unresolved = unresolved.filter(is_new);
-                conduct.unanswered.extend(unresolved);
-                continue;
-            };
-            let mut known = conduct.calls.iter().chain(&conduct.unanswered);
+            let call = self.call(caller, mention).or_else(|| {
+                let callee = self.unresolved(caller, setting, mention).filter(|_| !is_shared)?;
+                Some(Call { callee, servers: Vec::new() })
+            });
+            let Some(Call { mut callee, servers }) = call else { continue };
+
+            let mut known = conduct.calls.iter().chain(&conduct.skipped);
             if known.any(|it| it.service == callee.service && it.namespace == callee.namespace)
                 || is_shared && !self.is_likely(caller, &servers)
                 || self.leads_to(&servers, caller)
@@ -141,12 +140,18 @@ impl Graph<'_> {
             }
 
             callee.setting = Some(setting.name.as_str().into());
-            if self.is_answered(caller, &callee) {
-                self.edges[caller].extend(servers);
-                conduct.calls.push(callee);
-            } else {
-                conduct.unanswered.push(callee);
+            let member = &self.members[caller];
+            if member.skips(&callee.service) {
+                conduct.skipped.push(callee);
+                continue;
             }
+
+            if !self.is_answered(caller, &callee) {
+                callee.failed_at_start = true;
+                callee.wrong_value = member.variable(self.cluster, &setting.name);
+            }
+            self.edges[caller].extend(servers);
+            conduct.calls.push(callee);
         }
     }
 
@@ -171,7 +176,9 @@ impl Graph<'_> {
             host: mention.host.into(),
             port: mention.port.or_else(|| usual_port()?.port.try_into().ok()).unwrap_or(HTTP_PORT),
             is_http: false,
-            setting: Some(setting.name.as_str().into()),
+            setting: None,
+            failed_at_start: false,
+            wrong_value: None,
         })
     }
 
@@ -225,6 +232,8 @@ impl Graph<'_> {
             port,
             is_http,
             setting: None,
+            failed_at_start: false,
+            wrong_value: None,
         };
         Some(Call { callee, servers })
     }
@@ -253,41 +262,72 @@ fn resolves(cluster: &Cluster, pod: &Pod, host: &str) -> bool {
     !matches!(lookup, Some(Err(LookupFailure::NoSuchName)))
 }
 
-/// An address in the settings of a stand-in whose name does not resolve.
+/// A call that podlab assumes a stand-in makes, because a setting names its address.
 #[derive(Clone, Debug)]
-pub struct UnresolvedCall {
+pub struct AssumedCall {
     pub workload: ObjectKey,
-    /// One of its Pods.
-    pub from: Source,
     pub callee: Callee,
+    /// `false` if the user has switched it off.
+    pub is_on: bool,
+    /// The workload's newest ready Pod.
+    from: Source,
 }
 
-/// Those that were left out at the start, and that a setting still names in vain.
+impl AssumedCall {
+    /// What *why* can be asked about it.
+    #[must_use]
+    pub fn request(&self) -> Subject {
+        let url = format!("tcp://{}:{}", self.callee.host, self.callee.port);
+        Subject::Request { from: self.from.clone(), url }
+    }
+}
+
+/// Those that a setting still names.
 #[must_use]
-pub fn unresolved_calls(cluster: &Cluster) -> Vec<UnresolvedCall> {
+pub fn assumed_calls(cluster: &Cluster) -> Vec<AssumedCall> {
     let conducts = stand_ins::assumed(cluster).unwrap_or_default();
-    if conducts.iter().all(|conduct| conduct.unanswered.is_empty()) {
+    if conducts.iter().all(|conduct| conduct.calls.is_empty() && conduct.skipped.is_empty()) {
         return Vec::new();
     }
 
     let mut calls = Vec::new();
-    for Member { key, pods, stand_ins, .. } in super::members(cluster) {
-        let own = conducts
-            .iter()
-            .filter(|conduct| conduct.workload == key.name && conduct.namespace == key.namespace);
-        let pod = &pods[0];
-        for callee in own.flat_map(|conduct| &conduct.unanswered) {
-            let mut settings = stand_ins.iter().flat_map(|own| settings::of(cluster, pod, own));
-            let is_named = settings.any(|Setting { name, value, .. }| {
-                mentions::of(&name, &value).iter().any(|mention| *mention.host == *callee.host)
-            });
-            if is_named && !resolves(cluster, pod, &callee.host) {
-                let from = Source::Pod(key.namespace.clone(), pod.metadata.name().into());
-                calls.push(UnresolvedCall { workload: key.clone(), from, callee: callee.clone() });
+    for member in super::members(cluster) {
+        let Some(conduct) = member.conduct_among(conducts) else { continue };
+        let pods = member.pods.iter();
+        let Some(pod) = pods.max_by_key(|pod| (pod.is_ready(), pod.metadata.created_at())) else {
+            continue;
+        };
+        let settings = settings_of(cluster, pod);
+
+        let switched = conduct.calls.iter().map(|callee| (callee, true));
+        for (callee, is_on) in switched.chain(conduct.skipped.iter().map(|callee| (callee, false)))
+        {
+            if mentions_for(callee, &settings).iter().any(|mention| names(mention, callee)) {
+                let from = Source::Pod(member.key.namespace.clone(), pod.metadata.name().into());
+                calls.push(AssumedCall {
+                    workload: member.key.clone(),
+                    callee: callee.clone(),
+                    is_on,
+                    from,
+                });
             }
         }
     }
     calls
+}
+
+fn settings_of(cluster: &Cluster, pod: &Pod) -> Vec<Setting> {
+    pod.spec.containers.iter().flat_map(|container| settings::of(cluster, pod, container)).collect()
+}
+
+/// What the setting from which a call was derived names now.
+fn mentions_for<'s>(callee: &Callee, settings: &'s [Setting]) -> Vec<Mention<'s>> {
+    let own = settings.iter().filter(|setting| callee.setting.as_deref() == Some(&setting.name));
+    own.flat_map(|setting| mentions::of(&setting.name, &setting.value)).collect()
+}
+
+fn names(mention: &Mention<'_>, callee: &Callee) -> bool {
+    *mention.host == *callee.host && mention.port.is_none_or(|port| port == callee.port)
 }
 
 /// A call that a stand-in still makes, although its setting names another address by now.
@@ -310,30 +350,21 @@ pub fn outdated_call(cluster: &Cluster) -> Option<OutdatedCall> {
     let graph = Graph { cluster, members: &members, fronts: SortedSet::new(), edges: Vec::new() };
     members.iter().enumerate().find_map(|(index, member)| {
         let key = &member.key;
-        let conduct = conducts
-            .iter()
-            .find(|own| own.workload == key.name && own.namespace == key.namespace)?;
+        let conduct = member.conduct_among(conducts)?;
         let newest = member.pods.iter().max_by_key(|pod| pod.metadata.created_at())?;
-        let containers = newest.spec.containers.iter();
-        let settings = Vec::from_iter(
-            containers.flat_map(|container| settings::of(cluster, newest, container)),
-        );
+        let settings = settings_of(cluster, newest);
 
-        conduct.calls.iter().find_map(|callee| {
-            let name = callee.setting.as_deref()?;
-            let own = settings.iter().filter(|setting| setting.name == name);
-            let mentions =
-                Vec::from_iter(own.flat_map(|setting| mentions::of(name, &setting.value)));
-            let is_unchanged = |mention: &Mention<'_>| {
-                *mention.host == *callee.host && mention.port.is_none_or(|port| port == callee.port)
-            };
+        // A stand-in stops calling a wrong address once that is corrected.
+        conduct.calls.iter().filter(|callee| callee.wrong_value.is_none()).find_map(|callee| {
+            let (name, mentions) = (callee.setting.as_deref()?, mentions_for(callee, &settings));
             let is_answered = |mention: &Mention<'_>| {
                 graph
                     .call(index, *mention)
                     .is_some_and(|call| graph.is_answered(index, &call.callee))
             };
 
-            let is_outdated = !mentions.is_empty() && !mentions.iter().any(is_unchanged);
+            let is_outdated =
+                !mentions.is_empty() && !mentions.iter().any(|mention| names(mention, callee));
             is_outdated.then(|| OutdatedCall {
                 workload: key.clone(),
                 setting: name.to_owned(),

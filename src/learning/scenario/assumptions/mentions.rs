@@ -24,6 +24,20 @@ const IDLE_KEYS: [&str; 17] = [
     "zipkin",
 ];
 
+/// Build tools hand the variables with these prefixes to the browser, so the Pod does not call them.
+const BROWSER_PREFIXES: [&str; 10] = [
+    "EXPO_PUBLIC_",
+    "GATSBY_",
+    "NEXT_PUBLIC_",
+    "NG_APP_",
+    "NUXT_PUBLIC_",
+    "PUBLIC_",
+    "REACT_APP_",
+    "STORYBOOK_",
+    "VITE_",
+    "VUE_APP_",
+];
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Mention<'t> {
     pub(super) host: &'t str,
@@ -58,6 +72,10 @@ pub(super) fn of<'t>(name: &str, value: &'t str) -> Vec<Mention<'t>> {
     };
 
     let mut mentions = Vec::new();
+    if BROWSER_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
+        return mentions;
+    }
+
     for line in value.lines().filter(|it| !it.trim_start().starts_with('#')) {
         let mut key = name;
         for list in line

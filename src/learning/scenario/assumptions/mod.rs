@@ -6,6 +6,7 @@
 mod calls;
 pub mod markers;
 mod mentions;
+mod routes;
 mod surroundings;
 pub mod visitors;
 
@@ -23,7 +24,7 @@ use podlab_model::{Kind, Meta, ObjectKey, Pod, suggest};
 
 use crate::failure::{instance_of, is_pod_of_application, workload_of};
 use crate::format::Duration;
-pub use calls::{OutdatedCall, UnresolvedCall, outdated_call, unresolved_calls};
+pub use calls::{AssumedCall, OutdatedCall, assumed_calls, outdated_call};
 pub use surroundings::{QUOTA_NAME, address_pool, quota_arguments, supply};
 pub(crate) use surroundings::{quota_manifest, spread_dns};
 
@@ -32,13 +33,18 @@ const START_TIME: SimDuration = SimDuration::from_secs(2);
 const START_TIME_MAX: SimDuration = SimDuration::from_secs(600);
 
 /// How the stand-ins of one workload behave.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Correction {
     /// The Services that it needs for each request, such as `[db, "cache.shop:6379"]`. Without it,
     /// those that its settings name.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub calls: Option<Vec<String>>,
+    /// The Services that its settings name, but that it does not need for each request.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub skip_calls: Vec<String>,
     /// How long a new container takes until it listens; 2s when absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub starts_after: Option<Duration>,
 }
 
@@ -94,6 +100,7 @@ pub(crate) fn make(
 
     let mut conducts = Vec::from_iter(members.iter().map(Member::conduct));
     calls::add(cluster, &members, &mut conducts)?;
+    members.iter().zip(&conducts).try_for_each(|(member, conduct)| member.check_skips(conduct))?;
     conducts.retain(|it| !it.images.is_empty());
     stand_ins::assume(cluster, conducts);
     markers::store(cluster);
@@ -150,6 +157,43 @@ fn corrected(members: &[Member<'_>], name: &str) -> Result<usize, String> {
 }
 
 impl Member<'_> {
+    fn conduct_among<'c>(&self, conducts: &'c [Conduct]) -> Option<&'c Conduct> {
+        conducts
+            .iter()
+            .find(|own| own.workload == self.key.name && own.namespace == self.key.namespace)
+    }
+
+    fn skips(&self, service: &str) -> bool {
+        self.correction
+            .is_some_and(|(_, correction)| correction.skip_calls.iter().any(|name| name == service))
+    }
+
+    fn check_skips(&self, conduct: &Conduct) -> Result<(), Mistake> {
+        let Some((name, correction)) = self.correction else { return Ok(()) };
+        let is_skipped =
+            |service: &&String| conduct.skipped.iter().any(|callee| *callee.service == ***service);
+        match correction.skip_calls.iter().find(|service| !is_skipped(service)) {
+            Some(service) => {
+                let message = format!(
+                    "podlab assumes no call from {name} to {service}, so there is none to skip"
+                );
+                Err(Mistake { workload: name.clone(), message })
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// The value of a variable in one of its running stand-ins.
+    fn variable(&self, cluster: &Cluster, name: &str) -> Option<Arc<str>> {
+        let running = self
+            .stand_ins
+            .iter()
+            .filter_map(|container| instance_of(cluster, &self.pods[0], container));
+        let (_, value) =
+            running.flat_map(|container| &container.config.env).find(|(own, _)| own == name)?;
+        Some(value.as_str().into())
+    }
+
     fn conduct(&self) -> Conduct {
         let starts_after = self.correction.and_then(|(_, it)| it.starts_after);
         Conduct {
@@ -168,7 +212,7 @@ impl Member<'_> {
                 .collect(),
             starts_after: starts_after.map_or(START_TIME, |it| it.0),
             calls: Vec::new(),
-            unanswered: Vec::new(),
+            skipped: Vec::new(),
         }
     }
 }

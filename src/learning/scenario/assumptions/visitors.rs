@@ -1,67 +1,62 @@
-//! The visitors that podlab sends to an application which has none of its own. They come from
-//! outside: through the controller of an Ingress if that works, and else to the Service itself.
+//! The clients that podlab sends to an application which has none of its own.
+//!
+//! The manifests decide where they go: to every path of an Ingress, and to the other Services that
+//! no workload calls. A client stays whether or not its requests succeed.
 
-use podlab_cluster::{Cluster, Entrance, Input, open_entrance, stand_ins};
+use std::sync::Arc;
+
+use podlab_cluster::{Cluster, Input, open_entrance, stand_ins};
 use podlab_engine::{SimDuration, Sort, SortedSet};
-use podlab_model::core::Service;
+use podlab_model::core::{Service, ServicePort};
+use podlab_model::resources::pod_limits;
 use podlab_model::{Kind, Object, ObjectKey, Pod};
-use podlab_network::{LoadSpec, Outcome};
+use podlab_network::{LoadRoute, LoadSpec, LoadStats, Outcome};
 
-use crate::failure::{DATABASE_PORTS, Survey, is_of_application, selects};
+use super::routes::{self, Route};
+use crate::failure::{DATABASE_PORTS, Survey, has_policy, is_database, is_of_application, selects};
 
-/// Requests per second to each Service.
+/// Requests per second of each client.
 pub const RATE: u32 = 10;
-/// For a Service that cannot keep up with that, as under a tiny CPU limit.
+/// For Pods whose CPU limit is below [`LOW_CPU_MILLIS`], and in an application with many routes.
 const LOW_RATE: u32 = 2;
-/// No more Services of an experiment get visitors, since each makes it slower.
+const LOW_CPU_MILLIS: i64 = 50;
+/// No more clients get the full rate, and no more go to Services directly, since each one makes the
+/// simulation slower.
 const SERVICES_MAX: usize = 5;
-/// No more paths of an Ingress are tried at one Service.
-const ROUTES_MAX: usize = 3;
-/// Nor more of its ports.
+const ROUTES_MAX: usize = 50;
+/// No more ports of one Service are asked for a page.
 const PORTS_MAX: usize = 3;
 /// Longer than a request may take.
 const WARM_UP: SimDuration = SimDuration::from_secs(5);
+const CONTROLLER_SERVICES: [(&str, &str); 2] = [
+    ("ingress-nginx", "ingress-nginx-controller"),
+    ("haproxy-controller", "haproxy-kubernetes-ingress"),
+];
 
-/// A path of an Ingress, and the Service to which it leads.
-struct Route {
-    service: ObjectKey,
-    path: String,
-    ingress: Object,
-    host: Option<String>,
-}
-
-/// Requests that are meant for one Service.
+/// A client, and the Service at which its requests enter the cluster.
 #[derive(Clone)]
 struct Visit {
-    service: ObjectKey,
     load: LoadSpec,
-    entrance: Entrance,
+    entrance: ObjectKey,
 }
 
-/// How a visit has gone, the best first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Reception {
-    Served,
-    /// The Service is broken, which the visitors are there to show.
-    Refused,
-    /// It speaks no HTTP, has no such page, or is not meant to be reached.
-    Useless,
-}
-
-/// Sends visitors to the first Services that are entrances, or that no stand-in calls. In a larger
-/// application, they also come to the Services that lead to the `targets` of its failures.
+/// Sends clients to the Ingress paths, to the Services that are open to the outside, and to those
+/// that nobody calls. In a larger application, they also come to the Services that lead to the
+/// `targets` of its failures.
 pub fn send_to_application(cluster: &mut Cluster, targets: &[&str], path: Option<&str>) {
-    let (mut services, entrances) = (own_services(cluster), entrances(cluster));
-    let callees = stand_ins::assumed(cluster)
-        .into_iter()
-        .flatten()
-        .flat_map(|it| it.calls.iter().chain(&it.unanswered));
+    let entrances = entrances(cluster);
+    let conducts = stand_ins::assumed(cluster).into_iter().flatten();
+    let callees = conducts.flat_map(|conduct| conduct.calls.iter().chain(&conduct.skipped));
     let called = SortedSet::from_iter(
-        callees.map(|it| ObjectKey::new(Kind::Service, &*it.namespace, &*it.service)),
+        callees.map(|callee| ObjectKey::new(Kind::Service, &*callee.namespace, &*callee.service)),
     );
-    services.retain(|it| entrances.contains(it) || !called.contains(it));
-    services.stable_sort_by_key(|it| !entrances.contains(it));
-    send_to(cluster, &services, path);
+
+    let mut services = own_services(cluster);
+    services.retain(|key| {
+        entrances.contains(key) || !called.contains(key) && !is_isolated(cluster, key)
+    });
+    services.stable_sort_by_key(|key| !entrances.contains(key));
+    send(cluster, &routes::all(cluster), &services, path);
     if cluster.loads().len() < SERVICES_MAX {
         return;
     }
@@ -70,8 +65,8 @@ pub fn send_to_application(cluster: &mut Cluster, targets: &[&str], path: Option
     let surveys = targets.iter().filter_map(|target| Survey::named(cluster, Some(target)).ok());
     let hit = surveys.filter_map(|survey| survey.first_with_service()?.service_key());
     let mut fronts = SortedSet::from_iter(hit.map(|service| front_of(cluster, &service)));
-    for visited in cluster.loads().iter().filter_map(|load| service_of(cluster, &load.spec)) {
-        fronts.remove(&visited);
+    for route in cluster.loads().iter().filter_map(|load| load.spec.route.as_ref()) {
+        fronts.remove(&route.service);
     }
     send_to(cluster, &Vec::from_iter(fronts), path);
 }
@@ -107,119 +102,92 @@ pub fn own_services(cluster: &Cluster) -> Vec<ObjectKey> {
 /// Where users come in: the Services behind an Ingress, and those with a port on the nodes.
 #[must_use]
 pub fn entrances(cluster: &Cluster) -> Vec<ObjectKey> {
-    let routes = routes(cluster);
-    let is_open = |it: Object| {
-        matches!(it.to_value()["spec"]["type"].as_str(), Some("NodePort" | "LoadBalancer"))
+    let routes = routes::all(cluster);
+    let is_open = |service: Object| {
+        matches!(service.to_value()["spec"]["type"].as_str(), Some("NodePort" | "LoadBalancer"))
     };
 
     let mut services = own_services(cluster);
     services.retain(|key| {
-        routes.iter().any(|it| it.service == *key) || cluster.object(key).is_some_and(is_open)
+        routes.iter().any(|route| route.service == *key) || cluster.object(key).is_some_and(is_open)
     });
     services
 }
 
-/// The Ingress through which these visitors come. Several may share the host of one entrance.
-#[must_use]
-pub fn ingress_of(cluster: &Cluster, load: &LoadSpec) -> Option<ObjectKey> {
-    let of_host = podlab_cluster::entrance_of(cluster, load)?.ingress.as_ref()?;
-    let service = service_of(cluster, load)?;
-    let leads_there = |route: &Route| {
-        route.service == service && route.host.as_deref().is_none_or(|it| it == &*load.host)
-    };
-    let route = routes(cluster).into_iter().find(leads_there);
-    Some(route.map_or_else(|| of_host.clone(), |it| it.ingress.key()))
-}
-
-fn routes(cluster: &Cluster) -> Vec<Route> {
-    let mut routes = Vec::new();
-    for ingress in cluster.objects(Kind::Ingress) {
-        let spec = &ingress.to_value()["spec"];
-        let rules = spec["rules"].as_array().into_iter().flatten();
-        let backends = rules.flat_map(|rule| {
-            let paths = rule["http"]["paths"].as_array().into_iter().flatten();
-            paths.map(|it| (&it["backend"], it["path"].as_str(), rule["host"].as_str()))
-        });
-
-        for (backend, path, host) in backends.chain([(&spec["defaultBackend"], None, None)]) {
-            // Some controllers read a path as a pattern. Its literal beginning is worth a try.
-            let path = path.and_then(|it| it.split(['(', '*', '[', '$']).next()).unwrap_or("/");
-            routes.extend(backend["service"]["name"].as_str().map(|name| Route {
-                service: ObjectKey::new(Kind::Service, ingress.namespace(), name),
-                path: path.to_owned(),
-                ingress: ingress.clone(),
-                host: host.map(|it| it.replace('*', "www")),
-            }));
-        }
-    }
-    routes
-}
-
-/// Sends visitors to those of the Services that answer a request for one of these: `path`, a path of
-/// their Ingress, `/`, the path of their readiness probe. One that refuses them all gets some too.
+/// Sends clients to these Services only. They ask for `path` if there is one.
 pub fn send_to(cluster: &mut Cluster, services: &[ObjectKey], path: Option<&str>) {
-    let routes = routes(cluster);
-    let routed = services.iter().flat_map(|it| through_ingress(cluster, it, &routes, path));
-    let mut chosen = best_of(cluster, routed.collect(), Reception::Served);
-
-    for rate in [RATE, LOW_RATE] {
-        let rest = services.iter().filter(|key| chosen.iter().all(|it| it.service != **key));
-        let mut direct =
-            Vec::from_iter(rest.flat_map(|it| straight_to(cluster, it, &routes, path)));
-        for visit in &mut direct {
-            visit.load.rate = rate;
-        }
-        chosen.extend(best_of(cluster, direct, Reception::Refused));
-    }
-
-    chosen.truncate(SERVICES_MAX);
-    start(cluster, &chosen);
+    let mut routes = routes::all(cluster);
+    routes.retain(|route| services.contains(&route.service));
+    let reachable = services
+        .iter()
+        .filter(|key| !is_isolated(cluster, key) || entrances(cluster).contains(key));
+    let reachable = Vec::from_iter(reachable.cloned());
+    send(cluster, &routes, &reachable, path);
 }
 
-/// Tries the visits in a copy, and keeps the best for each Service unless it is worse than `worst`.
-fn best_of(cluster: &Cluster, visits: Vec<Visit>, worst: Reception) -> Vec<Visit> {
+fn send(cluster: &mut Cluster, routes: &[Route], services: &[ObjectKey], path: Option<&str>) {
+    let mut seen = SortedSet::new();
+    let routed = routes.iter().filter_map(|route| through_ingress(cluster, route, path));
+    let distinct =
+        routed.filter(|visit| seen.insert((visit.load.host.clone(), visit.load.path.clone())));
+    let mut visits = Vec::from_iter(distinct.take(ROUTES_MAX));
+
+    // A NetworkPolicy may well admit only the controller of a guarded Ingress.
+    let has_route = |key: &ObjectKey| routes.iter().any(|route| route.service == *key);
+    let is_visited = |key: &ObjectKey| visits.iter().any(|visit| visit.service() == key);
+    let others = services
+        .iter()
+        .filter(|key| !(is_visited(key) || has_route(key) && is_isolated(cluster, key)));
+    let direct = with_a_page(
+        cluster,
+        others.flat_map(|key| straight_to(cluster, key, routes, path)).collect(),
+    );
+
+    let room = SERVICES_MAX.saturating_sub(visits.len());
+    let open = entrances(cluster);
+    let (needed, optional): (Vec<_>, Vec<_>) =
+        direct.into_iter().partition(|visit| open.contains(visit.service()));
+    let room = room.saturating_sub(needed.len());
+    visits.extend(needed.into_iter().take(SERVICES_MAX));
+    visits.extend(optional.into_iter().take(room));
+
+    for visit in visits.iter_mut().skip(SERVICES_MAX) {
+        visit.load.rate = LOW_RATE;
+    }
+    start(cluster, &visits);
+}
+
+/// No manifest says which port of a Service speaks HTTP, or which pages its program has. So this
+/// asks in a copy, and keeps the first page of each Service. If there is none because the requests
+/// do not arrive, it keeps the first visit.
+fn with_a_page(cluster: &Cluster, visits: Vec<Visit>) -> Vec<Visit> {
     let mut trial = cluster.clone();
     start(&mut trial, &visits);
+    let results = trial.loads()[cluster.loads().len()..].iter().map(|load| load.total());
+    let mut tried = Vec::from_iter(visits.into_iter().zip(results));
 
-    let pods = trial.all::<Pod>();
-    let reception = |index: usize, visit: &Visit| {
-        // A controller may answer by itself, as with a redirect.
-        let service = trial.object(&visit.service);
-        let last = trial.recent_requests().filter(|it| it.load == index).last();
-        let address = last.and_then(|it| it.endpoint).map(|it| it.to_string());
-        let has_arrived = pods.iter().any(|pod| {
-            address.as_deref() == Some(pod.ip())
-                && service.as_ref().is_some_and(|it| selects(it, pod))
-        });
+    let has_page =
+        |counts: &LoadStats| counts.of(Outcome::Ok) + counts.of(Outcome::AssumedCall) > 0;
+    let is_answered =
+        |counts: &LoadStats| counts.of(Outcome::Wrong) + counts.of(Outcome::Reset) > 0;
+    let answering = tried.iter().filter(|(_, counts)| is_answered(counts));
+    let answering = SortedSet::from_iter(answering.map(|(visit, _)| visit.service().clone()));
+    tried.retain(|(visit, counts)| has_page(counts) || !answering.contains(visit.service()));
+    tried.stable_sort_by_key(|(_, counts)| !has_page(counts));
 
-        let counts = trial.loads()[index].total();
-        if counts.lost() == 0 && has_arrived {
-            Reception::Served
-        } else if counts.lost() > 0 && counts.lost() == counts.of(Outcome::Refused) {
-            Reception::Refused
-        } else {
-            Reception::Useless
-        }
-    };
-    let tried = visits.into_iter().zip(cluster.loads().len()..);
-    let mut tried = Vec::from_iter(tried.map(|(visit, index)| (reception(index, &visit), visit)));
-
-    // A Service is not broken if it answers on another port, however uselessly.
-    let answering = tried.iter().filter(|(it, _)| *it == Reception::Useless);
-    let answering = SortedSet::from_iter(answering.map(|(_, it)| it.service.clone()));
-    tried.retain(|(it, visit)| {
-        *it == Reception::Served || *it <= worst && !answering.contains(&visit.service)
-    });
-
-    tried.stable_sort_by_key(|(reception, _)| *reception);
     let mut seen = SortedSet::new();
-    tried.into_iter().map(|(_, visit)| visit).filter(|it| seen.insert(it.service.clone())).collect()
+    tried
+        .into_iter()
+        .map(|(visit, _)| visit)
+        .filter(|visit| seen.insert(visit.service().clone()))
+        .collect()
 }
 
 fn start(cluster: &mut Cluster, visits: &[Visit]) {
-    for visit in visits {
-        open_entrance(cluster, &visit.load.host, visit.entrance.clone());
-        let load = cluster.add_load(visit.load.clone());
+    for Visit { load, entrance } in visits {
+        open_entrance(cluster, &load.host, entrance.clone());
+        let load = cluster
+            .add_load(LoadSpec { name: free_name(cluster, &load.name).into(), ..load.clone() });
         cluster.submit(Input::StartLoad { load });
     }
     if !visits.is_empty() {
@@ -227,33 +195,52 @@ fn start(cluster: &mut Cluster, visits: &[Visit]) {
     }
 }
 
-/// One for each route to the Service that a controller has taken on.
-fn through_ingress(
-    cluster: &Cluster,
-    key: &ObjectKey,
-    routes: &[Route],
-    path: Option<&str>,
-) -> Vec<Visit> {
-    let address = |it: &Object| {
-        it.to_value()["status"]["loadBalancer"]["ingress"][0]["ip"].as_str().map(str::to_owned)
-    };
-    let visit = |route: &Route| {
-        let own = address(&route.ingress)?;
-        let controller = cluster
-            .objects(Kind::Service)
-            .into_iter()
-            .find(|it| address(it).as_ref() == Some(&own))?;
-        let host = route.host.clone().unwrap_or(own).into();
-        Some(Visit {
-            service: key.clone(),
-            load: LoadSpec { host, ..load_on(key, 80, path.unwrap_or(&route.path)) },
-            entrance: Entrance { service: controller.key(), ingress: Some(route.ingress.key()) },
-        })
-    };
-    routes.iter().filter(|it| it.service == *key).take(ROUTES_MAX).filter_map(visit).collect()
+/// `web`, and then `web-2`.
+fn free_name(cluster: &Cluster, name: &str) -> String {
+    let mut names =
+        std::iter::once(name.to_owned()).chain((2..).map(|number| format!("{name}-{number}")));
+    names
+        .find(|name| cluster.loads().iter().all(|load| *load.spec.name != **name))
+        .expect("numbers do not end")
 }
 
-/// One for each path and port that is worth trying.
+/// `None` if the route is not for such a client, or the cluster has no Ingress controller.
+fn through_ingress(cluster: &Cluster, route: &Route, path: Option<&str>) -> Option<Visit> {
+    let address = |object: &Object| {
+        object.to_value()["status"]["loadBalancer"]["ingress"][0]["ip"].as_str().map(str::to_owned)
+    };
+    let is_controller = |service: &Object| match address(&route.ingress) {
+        Some(own) => address(service) == Some(own),
+        // An Ingress for a controller that podlab does not have is no fault of the manifests.
+        None if route.is_for_other_controller() => false,
+        None => CONTROLLER_SERVICES.contains(&(service.namespace(), service.name())),
+    };
+    let controller = cluster
+        .objects(Kind::Service)
+        .into_iter()
+        .find(is_controller)
+        .filter(|_| route.is_public())?;
+
+    let host = route.host.clone().or_else(|| address(&controller))?.into();
+    let (is_secure, path) = (route.is_secure(), path.filter(|path| path.starts_with(&route.path)));
+    let load = LoadSpec {
+        host,
+        is_secure,
+        route: Some(LoadRoute {
+            service: route.service.clone(),
+            ingress: Some(route.ingress.key()),
+        }),
+        ..load_on(
+            cluster,
+            &route.service,
+            if is_secure { 443 } else { 80 },
+            path.unwrap_or(&route.path),
+        )
+    };
+    Some(Visit { load, entrance: controller.key() })
+}
+
+/// One for each path and port that may have a page.
 fn straight_to(
     cluster: &Cluster,
     key: &ObjectKey,
@@ -261,43 +248,68 @@ fn straight_to(
     path: Option<&str>,
 ) -> Vec<Visit> {
     let Some(object) = cluster.object(key) else { return Vec::new() };
-    let spec = object.get::<Service>().and_then(|it| it.spec.as_ref());
-    let Some(spec) = spec.filter(|it| it.selector.is_some()) else { return Vec::new() };
+    let spec = object.get::<Service>().and_then(|service| service.spec.as_ref());
+    let Some(spec) = spec.filter(|spec| spec.selector.is_some()) else { return Vec::new() };
+    if pods_behind(cluster, key).iter().any(|pod| is_database(pod))
+        && spec.ports.iter().flatten().count() < 2
+    {
+        return Vec::new();
+    }
 
     // A stand-in would answer HTTP even on the port of a database.
-    let ports = spec.ports.iter().flatten().filter(|it| it.protocol.as_deref() == Some("TCP"));
-    let ports = ports.filter(|it| !DATABASE_PORTS.contains(&it.port)).take(PORTS_MAX);
+    let may_speak_http = |port: &&ServicePort| {
+        port.protocol.as_deref() == Some("TCP") && !DATABASE_PORTS.contains(&port.port)
+    };
+    let ports = spec.ports.iter().flatten().filter(may_speak_http).take(PORTS_MAX);
+    let ports = Vec::from_iter(ports.filter_map(|port| u16::try_from(port.port).ok()));
 
     let survey = Survey::around(cluster, key);
-    let routed = routes.iter().filter(|it| it.service == *key).map(|it| &*it.path).take(ROUTES_MAX);
+    let routed = routes.iter().find(|route| route.service == *key).map(|route| &*route.path);
     let paths = path.into_iter().chain(routed).chain(["/"]).chain(survey.readiness_path());
 
     let (mut seen, mut visits) = (SortedSet::new(), Vec::new());
-    for path in paths.filter(|it| seen.insert(*it)) {
-        visits.extend(ports.clone().filter_map(|it| it.port.try_into().ok()).map(|port| Visit {
-            service: key.clone(),
-            load: load_on(key, port, path),
-            entrance: Entrance { service: key.clone(), ingress: None },
-        }));
+    for path in paths.filter(|path| seen.insert(*path)) {
+        visits.extend(
+            ports.iter().map(|port| Visit {
+                load: load_on(cluster, key, *port, path),
+                entrance: key.clone(),
+            }),
+        );
     }
     visits
 }
 
-fn load_on(service: &ObjectKey, port: u16, path: &str) -> LoadSpec {
+fn load_on(cluster: &Cluster, service: &ObjectKey, port: u16, path: &str) -> LoadSpec {
+    let is_limited = |pod: &Pod| (1..LOW_CPU_MILLIS).contains(&pod_limits(&pod.spec).milli_cpu);
     LoadSpec {
         name: service.name.clone(),
         namespace: service.namespace.clone(),
         host: format!("{}.{}", service.name, service.namespace).into(),
         port,
         path: path.into(),
-        rate: RATE,
+        rate: if pods_behind(cluster, service).iter().any(|pod| is_limited(pod)) {
+            LOW_RATE
+        } else {
+            RATE
+        },
+        route: Some(LoadRoute { service: service.clone(), ingress: None }),
         ..LoadSpec::default()
     }
 }
 
-/// The Service for which the requests of these visitors are meant. `None` for a scenario's own load.
-#[must_use]
-pub fn service_of(cluster: &Cluster, load: &LoadSpec) -> Option<ObjectKey> {
-    podlab_cluster::entrance_of(cluster, load)?;
-    Some(ObjectKey::new(Kind::Service, &*load.namespace, &*load.name))
+fn pods_behind(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Pod>> {
+    let (service, mut pods) = (cluster.object(key), cluster.all::<Pod>());
+    pods.retain(|pod| service.as_ref().is_some_and(|service| selects(service, pod)));
+    pods
+}
+
+/// Whether a NetworkPolicy says who may call a Service's Pods.
+fn is_isolated(cluster: &Cluster, key: &ObjectKey) -> bool {
+    pods_behind(cluster, key).iter().any(|pod| has_policy(cluster, pod))
+}
+
+impl Visit {
+    fn service(&self) -> &ObjectKey {
+        &self.load.route.as_ref().expect("podlab's clients have a route").service
+    }
 }

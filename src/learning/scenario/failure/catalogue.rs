@@ -6,7 +6,7 @@ use podlab_engine::Sort;
 use podlab_model::suggest::edit_distance;
 
 use super::plan::PlanError;
-use super::spec::Failure;
+use super::spec::{Failure, Protection};
 use crate::load::decode_asset;
 use crate::scenario::Scenario;
 use crate::text::Language;
@@ -30,6 +30,24 @@ pub const BUILT_IN_TEXT: &str = include_str!("../../../../assets/failures.yaml")
 #[must_use]
 pub fn built_in() -> &'static [Failure] {
     static ALL: LazyLock<Vec<Failure>> = LazyLock::new(|| decode_asset(BUILT_IN_TEXT));
+    &ALL
+}
+
+/// The fixes that follow from a cause. Most have no changes, since those depend on the container.
+#[derive(serde::Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub struct CauseFixes {
+    pub wait: Protection,
+    pub exec: Protection,
+    pub trap: Protection,
+    pub hook_value: Protection,
+    pub out_of_service: Protection,
+}
+
+#[must_use]
+pub fn cause_fixes() -> &'static CauseFixes {
+    static ALL: LazyLock<CauseFixes> =
+        LazyLock::new(|| decode_asset(include_str!("../../../../assets/fixes.yaml")));
     &ALL
 }
 

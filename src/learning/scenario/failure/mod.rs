@@ -23,17 +23,20 @@ mod timed;
 mod variable;
 
 pub use application::{is_installed, is_of_application, is_pod_of_application};
-pub use catalogue::{BUILT_IN_TEXT, all, built_in, find, is_guessed, is_named, search};
+pub use catalogue::{
+    BUILT_IN_TEXT, CauseFixes, all, built_in, cause_fixes, find, is_guessed, is_named, search,
+};
 pub(crate) use database::{DATABASE_PORTS, is_server};
 pub use database::{UnkeptData, host_data_folder, is_database, unkept_data};
 pub use manifest::{budgets_of, hook_lacks_shell};
 pub use need::Need;
+pub(crate) use need::has_policy;
 pub use plan::{Plan, PlanError};
 pub use repeat::Repeat;
 pub use script::{Progress, Purpose, Script, Starter};
 pub(crate) use site::instance_of;
 pub use site::{Site, workload_of};
-pub use spec::{Change, Cost, Edit, Failure, Group, Protection, Symptom, Target};
+pub use spec::{Change, Cost, Edit, Failure, Form, Group, Protection, Symptom, Target};
 pub(crate) use survey::BARE_KINDS;
 pub use survey::{Survey, find_object, selects};
 pub use timed::{Break, Repair, TimedFailure};

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use podlab_cluster::Cluster;
 use podlab_engine::SortedSet;
+use podlab_machine::image::stand_in;
 use podlab_model::networking::NetworkPolicy;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
@@ -70,6 +71,10 @@ pub enum Need {
     Port,
     #[error("a container that uses at least 12Mi of memory")]
     Memory,
+    #[error("a placeholder with a memory limit")]
+    LimitedPlaceholder,
+    #[error("a container that reads a variable from a Secret")]
+    Secret,
     #[error("a container without a request or a limit for memory")]
     NoMemorySetting,
     #[error("a namespace without a quota or a maximum for CPU")]
@@ -108,6 +113,8 @@ pub enum Need {
     Racks,
     #[error("a master that has power")]
     Master,
+    #[error("a master that does not run etcd's leader")]
+    Follower,
     #[error("three masters")]
     ThreeMasters,
     #[error("masters that one can log in to")]
@@ -187,6 +194,11 @@ impl Need {
             Self::Shell => site.running(cluster)?.image.spec.shell.is_some(),
             Self::Port => site.port(cluster).is_ok(),
             Self::Memory => site.mebibytes_used(cluster).is_ok(),
+            Self::LimitedPlaceholder => {
+                site.memory_limit().is_ok()
+                    && stand_in::is_unknown(&site.running(cluster)?.image.spec)
+            }
+            Self::Secret => site.secret().is_ok(),
             Self::NoMemorySetting => {
                 let resources = site.container()?.resources.as_ref();
                 // The API server has copied a limit to the requests.
@@ -210,6 +222,14 @@ impl Need {
             Self::Zones => site.domain(cluster, Domain::Zone).is_ok(),
             Self::Racks => site.domain(cluster, Domain::Rack).is_ok(),
             Self::Master => site.master(cluster).is_ok(),
+            Self::Follower => {
+                let name = site.master(cluster)?;
+                let masters = cluster.control_plane_nodes();
+                masters.len() >= 3
+                    && masters
+                        .iter()
+                        .any(|master| *master.name == *name && !master.etcd.is_leader())
+            }
             Self::ThreeMasters => cluster.control_plane_nodes().len() >= 3,
             Self::MasterMachines => cluster.spec().control_plane_nodes,
         };
@@ -259,7 +279,7 @@ fn has_cpu_cap(cluster: &Cluster, namespace: &str) -> bool {
 }
 
 /// Those that the lab has made itself do not count, so that a failure can be tried against them.
-fn has_policy(cluster: &Cluster, pod: &Pod) -> bool {
+pub(crate) fn has_policy(cluster: &Cluster, pod: &Pod) -> bool {
     cluster.all::<NetworkPolicy>().iter().any(|policy| {
         let selector =
             Selector::from_typed(policy.spec.as_ref().and_then(|it| it.pod_selector.as_ref()));

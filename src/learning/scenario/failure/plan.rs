@@ -13,7 +13,7 @@ use podlab_model::{Kind, Meta, ObjectKey, yaml};
 use super::need::Need;
 use super::repeat::{Repeat, SIZES, remove_shared_fields};
 use super::site::Site;
-use super::spec::{Change, Edit, Failure, Protection, Target};
+use super::spec::{Change, Edit, Failure, Form, Protection, Target};
 use super::survey::{Survey, find_object};
 use super::timed::Break;
 use super::variable::{Variable, names_in};
@@ -242,6 +242,12 @@ impl Plan {
     }
 
     fn at(failure: &Failure, cluster: &Cluster, site: &Site) -> Result<Self, Need> {
+        let applies =
+            |form: &&Form| form.needs.iter().all(|need| need.check(cluster, site).is_ok());
+        if let Some(form) = failure.instead.iter().find(applies) {
+            return Self::at(&failure.in_form(form), cluster, site);
+        }
+
         let check = Vec::from_iter(failure.check.clone().map(Change::Command));
         let changes = [&failure.prepare[..], &failure.run, &check, &failure.undo].concat();
 
@@ -620,7 +626,8 @@ impl Plan {
     }
 
     /// The commands that wait until the changes to the workload are rolled out.
-    pub(super) fn settling(&self) -> Vec<String> {
+    #[must_use]
+    pub fn settling(&self) -> Vec<String> {
         let status = self
             .site
             .workload()

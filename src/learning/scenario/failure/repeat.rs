@@ -39,14 +39,18 @@ impl Repeat {
     /// take away just what it needs, as a limit does of `default-limit`.
     pub(super) fn prepared(&self, failure: &Failure) -> Failure {
         let changes = self.changes.iter().cloned().map(Change::Command);
-        let prepare = failure.prepare.iter().cloned().chain(changes).collect();
-        Failure { prepare, needs: Vec::new(), ..failure.clone() }
+        let mut prepared = Failure { needs: Vec::new(), ..failure.clone() };
+        prepared.prepare.extend(changes.clone());
+        for prepare in prepared.instead.iter_mut().filter_map(|form| form.prepare.as_mut()) {
+            prepare.extend(changes.clone());
+        }
+        prepared
     }
 
     /// The same failure for a file, where no repeat goes with it.
     #[must_use]
     pub fn written(&self, failure: &Failure) -> Value {
-        let bare = Failure { protections: Vec::new(), ..self.prepared(failure) };
+        let bare = self.prepared(failure).without_protections();
         let mut text = serde_json::json!(bare).to_string();
         for (variable, size) in &self.sizes {
             let name = go_print(&serde_json::json!(variable));

@@ -101,6 +101,16 @@ impl Site {
         self.pod.as_deref().is_some_and(is_database)
     }
 
+    /// A container of its Pod.
+    #[must_use]
+    pub fn container_named(&self, name: &str) -> Option<&Container> {
+        self.pod.as_ref()?.spec.containers.iter().find(|container| container.name == name)
+    }
+
+    pub fn containers(&self) -> impl Iterator<Item = &Container> {
+        self.pod.iter().flat_map(|pod| &pod.spec.containers)
+    }
+
     /// Those of its Pod.
     pub fn images(&self) -> impl Iterator<Item = &str> {
         let specs = self.pod.iter().map(|pod| &pod.spec);
@@ -219,6 +229,27 @@ impl Site {
         let mut all = in_namespace(cluster, Kind::HorizontalPodAutoscaler, workload.namespace());
         all.find(|it| it["spec"]["scaleTargetRef"]["name"] == workload.name())
             .ok_or(Need::Autoscaled)
+    }
+
+    pub(super) fn memory_limit(&self) -> Result<&str, Need> {
+        let limits = self.container()?.resources.as_ref().and_then(|own| own.limits.as_ref());
+        limits
+            .and_then(|limits| Some(limits.get("memory")?.0.as_str()))
+            .ok_or(Need::LimitedPlaceholder)
+    }
+
+    /// The first Secret without which its container cannot start.
+    pub(super) fn secret(&self) -> Result<String, Need> {
+        let container = serde_json::json!(self.container()?);
+        let items = |field: &str| container[field].as_array().into_iter().flatten();
+        let single = items("env").map(|variable| &variable["valueFrom"]["secretKeyRef"]);
+        let mut required = single
+            .chain(items("envFrom").map(|source| &source["secretRef"]))
+            .filter(|reference| reference["optional"] != true);
+        required
+            .find_map(|reference| reference["name"].as_str())
+            .map(str::to_owned)
+            .ok_or(Need::Secret)
     }
 
     pub(super) fn mebibytes_used(&self, cluster: &Cluster) -> Result<u64, Need> {

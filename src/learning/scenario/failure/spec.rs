@@ -58,9 +58,34 @@ pub struct Failure {
     /// What might have helped.
     #[serde(default)]
     pub protections: Vec<Protection>,
+    /// Other forms of it, for sites where its title would be untrue or the application has its own
+    /// object to break. The first whose needs are met applies.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub instead: Vec<Form>,
     /// The name of a lesson about it.
     #[serde(default)]
     pub lesson: Option<String>,
+}
+
+/// Another form of a failure. What it does not set stays as the failure has it.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[schemars(rename = "FailureForm")]
+pub struct Form {
+    /// What the cluster has to have for this form.
+    pub needs: Vec<Need>,
+    /// Replaces the failure's title.
+    pub title: Option<Text>,
+    /// Replaces the failure's first sentence.
+    pub say: Option<Text>,
+    /// Replaces the failure's preparation.
+    pub prepare: Option<Vec<Change>>,
+    /// Replaces the changes that cause it.
+    pub run: Option<Vec<Change>>,
+    /// Replaces the changes that repair it.
+    pub undo: Option<Vec<Change>>,
+    /// Replaces what might have helped.
+    pub protections: Option<Vec<Protection>>,
 }
 
 /// A heading in the list of failures.
@@ -247,7 +272,22 @@ impl Failure {
             watch: self.watch,
             cost: self.cost,
             lesson: self.lesson.clone(),
+            instead: Vec::new(),
             protections: Vec::new(),
+        }
+    }
+
+    pub(super) fn in_form(&self, form: &Form) -> Self {
+        let (form, own) = (form.clone(), self.without_protections());
+        Self {
+            needs: form.needs,
+            title: form.title.unwrap_or(own.title),
+            say: form.say.unwrap_or(own.say),
+            prepare: form.prepare.unwrap_or(own.prepare),
+            run: form.run.unwrap_or(own.run),
+            undo: form.undo.unwrap_or(own.undo),
+            protections: form.protections.unwrap_or_else(|| self.protections.clone()),
+            ..own
         }
     }
 

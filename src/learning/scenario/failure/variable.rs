@@ -56,6 +56,8 @@ pub(super) enum Variable {
     TooMuchCpu,
     TooLittleMemory,
     EnoughMemory,
+    MemoryLimit,
+    Secret,
     Service,
     ServiceSelector,
     ServicePort,
@@ -176,6 +178,8 @@ impl Variable {
             Self::TooLittleMemory => json!(format!("{}Mi", site.mebibytes_used(cluster)? * 3 / 4)),
             Self::EnoughMemory => json!(format!("{}Mi", site.mebibytes_used(cluster)? * 2)),
 
+            Self::MemoryLimit => json!(site.memory_limit()?),
+            Self::Secret => json!(site.secret()?),
             Self::Service => site.service()?["metadata"]["name"].take(),
             Self::ServiceSelector => json!(selector(&site.service()?["spec"]["selector"])),
             Self::ServicePort => port()?["port"].take(),

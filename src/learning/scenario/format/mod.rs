@@ -209,6 +209,9 @@ pub struct ScenarioSpec {
     /// If it has no steps: what it leaves to podlab that takes a running cluster to work out.
     #[serde(skip)]
     pub(crate) defaults: Option<Defaults>,
+    /// Set if podlab has made it of plain manifests.
+    #[serde(skip)]
+    pub own_manifests: Option<Arc<crate::own_manifests::OwnManifests>>,
 }
 
 /// A client that sends HTTP requests at a rate.

@@ -335,7 +335,7 @@ fn load_value(load: &Load) -> Any {
         ("total", count(stats.total())),
         ("lost", count(stats.lost())),
         ("ok", of(Outcome::Ok)),
-        ("wrong", of(Outcome::Wrong)),
+        ("wrong", count(stats.of(Outcome::Wrong) + stats.of(Outcome::AssumedCall))),
         ("noName", of(Outcome::NoName)),
         ("refused", of(Outcome::Refused)),
         ("reset", of(Outcome::Reset)),

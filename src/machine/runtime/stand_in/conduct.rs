@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_engine::SimDuration;
 
+use crate::cri::HttpResponse;
 use crate::kernel::{HostPid, Kernel};
 use crate::runtime::Machine;
 
@@ -18,12 +19,12 @@ pub struct Conduct {
     pub images: Vec<Arc<str>>,
     pub starts_after: SimDuration,
     pub calls: Vec<Callee>,
-    /// Those that its settings name, and that did not answer to begin with.
-    pub unanswered: Vec<Callee>,
+    /// The calls that its settings name, and that the user has switched off.
+    pub skipped: Vec<Callee>,
 }
 
 /// A Service that is called for each request.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Callee {
     pub namespace: Arc<str>,
     pub service: Arc<str>,
@@ -31,8 +32,37 @@ pub struct Callee {
     pub port: u16,
     /// Otherwise a connection is enough.
     pub is_http: bool,
-    /// The variable or file that names it, if one does.
+    /// The variable or file that names it. A call with a setting is assumed, and one without is
+    /// written in the scenario.
     pub setting: Option<Arc<str>>,
+    pub failed_at_start: bool,
+    /// The value of that variable, if the call failed at the start. A container with another value
+    /// does not make the call, since somebody has corrected the address.
+    pub wrong_value: Option<Arc<str>>,
+}
+
+/// Marks an error response whose only cause is a call that podlab has assumed.
+pub const ASSUMED_CALL_HEADER: &str = "podlab-assumed-call";
+
+#[must_use]
+pub fn is_due_to_assumed_call(response: &HttpResponse) -> bool {
+    response.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case(ASSUMED_CALL_HEADER))
+}
+
+/// The calls that the stand-in of this process makes for each request.
+#[must_use]
+pub fn callees_of(kernel: &Kernel<'_>, process: HostPid) -> Vec<Callee> {
+    let is_corrected = |callee: &Callee| {
+        let Some((name, wrong)) = callee.setting.as_ref().zip(callee.wrong_value.as_ref()) else {
+            return false;
+        };
+        let mut variables =
+            kernel.container_of(process).into_iter().flat_map(|own| &own.config.env);
+        !variables.any(|(own, value)| **own == **name && **value == **wrong)
+    };
+
+    let calls = conduct_of(kernel).into_iter().flat_map(|conduct| &conduct.calls);
+    calls.filter(|callee| !is_corrected(callee)).cloned().collect()
 }
 
 pub fn assume(machine: &mut Machine, conducts: &Arc<[Conduct]>) {
@@ -47,7 +77,7 @@ pub fn assumed(machine: &Machine) -> Option<&[Conduct]> {
 
 /// That of the kernel's Pod.
 #[must_use]
-pub fn conduct_of<'k>(kernel: &'k Kernel<'_>) -> Option<&'k Conduct> {
+pub(super) fn conduct_of<'k>(kernel: &'k Kernel<'_>) -> Option<&'k Conduct> {
     let pod = &kernel.sandbox.config;
     kernel.shared.conducts.as_deref()?.iter().find(|it| {
         it.namespace == pod.namespace

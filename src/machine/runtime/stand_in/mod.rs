@@ -11,7 +11,10 @@ mod ports;
 use std::sync::Arc;
 
 pub(crate) use commands::{Lookup, Role};
-pub use conduct::{Callee, Conduct, assume, assumed, conduct_of};
+use conduct::conduct_of;
+pub use conduct::{
+    ASSUMED_CALL_HEADER, Callee, Conduct, assume, assumed, callees_of, is_due_to_assumed_call,
+};
 pub use ports::server_for;
 
 use super::Machine;

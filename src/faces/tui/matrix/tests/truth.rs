@@ -3,7 +3,7 @@
 use ratatui::layout::Size;
 
 use podlab_model::{Kind, ObjectKey};
-use podlab_picture::problem::{self, Extent, Problem};
+use podlab_picture::symptom::{self, Extent, Symptom};
 use podlab_picture::{Mark, Options, Picture, Show};
 use podlab_scenario::run::Run;
 use podlab_test_macros::slow;
@@ -210,9 +210,9 @@ fn the_first_lost_request_of_a_slow_client_is_not_every_request() {
     let mut run = served(1);
     play(&mut run, &["kubectl delete service web"]);
     let extent = |run: &Run| {
-        let problems = problem::all(&Picture::of(run.cluster(), &Options::default()));
+        let problems = symptom::all(&Picture::of(run.cluster(), &Options::default()));
         problems.into_iter().find_map(|problem| match problem {
-            Problem::Losing { extent, .. } => Some(extent),
+            Symptom::Losing { extent, .. } => Some(extent),
             _ => None,
         })
     };

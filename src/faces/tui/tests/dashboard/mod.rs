@@ -30,7 +30,7 @@ use super::learner::Learner;
 use super::{app, plain};
 use crate::theme::Theme;
 
-static LAB: LazyLock<Session> =
+pub(super) static LAB: LazyLock<Session> =
     LazyLock::new(|| Session::open(catalog::lab().unwrap(), 1).unwrap());
 static BOOKSHOP: LazyLock<Session> = LazyLock::new(|| {
     Session::open(load("bookshop.yaml", include_str!("bookshop.yaml")).unwrap().into(), 1).unwrap()

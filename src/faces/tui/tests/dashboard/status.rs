@@ -65,7 +65,7 @@ fn a_blocked_database_is_named_with_its_share_of_the_requests() {
 
 #[slow]
 #[test]
-fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
+fn two_workloads_that_a_quota_blocks_are_one_problem_of_the_quota() {
     let mut user = open(&LAB, SMALL);
     for line in
         ["kubectl scale deploy web --replicas=8", "kubectl set image deploy/worker worker=nope:1"]
@@ -76,7 +76,8 @@ fn two_workloads_that_a_quota_blocks_are_not_each_others_cause() {
 
     let status = user.status();
     let names = Vec::from_iter(status.rows.iter().map(|row| &*row.causes[0].name));
-    assert_eq!(names, ["web", "worker"], "{}", user.told());
+    assert_eq!(names, ["web"], "{}", user.told());
+    user.assert_told(&["resourcequota/shop", "worker"]);
 }
 
 #[slow]
@@ -278,7 +279,9 @@ spec:
 ";
     let session = Session::open(load("next-door.yaml", text).unwrap().into(), 1).unwrap();
     let mut user = open(&session, LARGE);
-    user.assert_told(&["DB_HOST", "db.data"]);
+    user.assert_told(&["DB_HOST", "service/db"]);
+    assert!(user.press("? w").contains("db.data"), "{}", user.screen());
+    user.press("esc");
 
     user.run("kubectl set env deployment/admin DB_HOST=db.data");
     user.pass(30);

@@ -264,7 +264,11 @@ fn nine_applies_the_tested_fix_and_the_same_failure_then_fails_no_request() {
     user.apply_fix();
     user.assert_healthy();
     user.assert_told(&["preStop"]);
-    assert_eq!(user.impacts(), [Impact::Count(before), Impact::Compared { before, after: 0 }]);
+    // The rollout of the fix stops Pods that do not have it yet.
+    let [first, Impact::Count(1..), again] = user.impacts()[..] else {
+        panic!("{}", user.screen())
+    };
+    assert_eq!([first, again], [Impact::Count(before), Impact::Compared { before, after: 0 }]);
 }
 
 #[slow]

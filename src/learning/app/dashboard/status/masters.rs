@@ -1,82 +1,19 @@
-//! The problems of the control plane: which of them are one outage, and their words.
+//! The problems of the control plane in words.
 
 use podlab_cluster::ComponentName;
-use podlab_picture::control_plane::{Ailment, ControlPlane, Duty, Machine, PARTS};
+use podlab_lab::problems::{Group, own_stopped_parts};
+use podlab_picture::control_plane::{Ailment, ControlPlane, Machine};
 use podlab_picture::lane::Power;
-use podlab_picture::problem::Problem;
+use podlab_picture::symptom::Symptom;
 
-use super::Severity;
-use super::grouping::{Group, object_of};
 use super::wording::{Words, list};
 use crate::dashboard::scene::{Scene, node_key};
 use crate::picture::control_plane::{ailment_text, part_name};
 
-/// Whether it keeps the whole control plane, or one of its jobs, from working.
-pub(super) fn is_outage(problem: &Problem) -> bool {
-    matches!(
-        problem,
-        Problem::NoQuorum(_)
-            | Problem::Idle(_)
-            | Problem::Ailing { ailment: Ailment::NoSpace | Ailment::ExpiredCertificate, .. }
-    )
-}
-
-/// Whether a chain of *why* that ends at this component is explained by the problem.
-pub(super) fn concerns(problem: &Problem, component: ComponentName) -> bool {
-    match problem {
-        Problem::Idle(
-            part @ (ComponentName::KubeScheduler | ComponentName::KubeControllerManager),
-        ) => *part == component,
-        _ if is_outage(problem) => PARTS.contains(&component),
-        Problem::Ailing { part, .. } => *part == component,
-        _ => false,
-    }
-}
-
-/// Whether the row of `first` also tells of `other`.
-pub(super) fn includes(scene: &Scene<'_>, first: &Problem, other: &Problem) -> bool {
-    let Some(plane) = &scene.picture.control_plane else { return false };
-    match (first, other) {
-        (Problem::NoQuorum(_), Problem::Master { machine }) => {
-            scene.is_silent(machine)
-                || own_stopped_parts(plane, machine).iter().all(|part| *part == ComponentName::Etcd)
-        }
-        (Problem::Idle(part), Problem::Master { machine }) => {
-            let duties = || plane.machines.iter().zip(plane.duties(*part));
-            let has_standby = duties().any(|(_, duty)| duty == Duty::StandsBy);
-            duties().any(|(own, duty)| {
-                own.name == *machine
-                    && (matches!(duty, Duty::StaleLease { .. })
-                        || duty == Duty::Down && !has_standby)
-            })
-        }
-        (Problem::Ailing { .. }, Problem::Master { machine }) => {
-            is_outage(first) && !scene.is_silent(machine)
-        }
-        (_, Problem::Idle(part) | Problem::Ailing { part, .. }) if is_outage(first) => {
-            let is_elected =
-                matches!(part, ComponentName::KubeScheduler | ComponentName::KubeControllerManager);
-            let is_own_cause = matches!(
-                other,
-                Problem::Ailing { ailment: Ailment::SlowDisk | Ailment::NearlyFull, .. }
-            );
-            concerns(first, *part) && !is_own_cause
-                || is_elected && matches!(other, Problem::Idle(_))
-        }
-        (
-            Problem::Master { .. },
-            Problem::Ailing { ailment: Ailment::NoEtcd, .. }
-            | Problem::Unnoticed { .. }
-            | Problem::NodeNotReady { .. },
-        ) => object_of(first) == object_of(other),
-        _ => false,
-    }
-}
-
 pub(super) fn words(scene: &Scene<'_>, group: &Group) -> Option<Words> {
     let (context, plane) = (&scene.context, scene.picture.control_plane.as_ref()?);
     let masters = group.peers.iter().filter_map(|peer| match peer {
-        Problem::Master { machine } => fact(scene, plane, scene.master(&node_key(machine))?),
+        Symptom::Master { machine } => fact(scene, plane, scene.master(&node_key(machine))?),
         _ => None,
     });
     let mut details = Vec::from_iter(masters);
@@ -93,17 +30,17 @@ pub(super) fn words(scene: &Scene<'_>, group: &Group) -> Option<Words> {
         )
     };
 
-    let (summary, severity) = match &group.head.problem {
-        Problem::NoQuorum(_) => {
+    let summary = match &group.head.symptom {
+        Symptom::NoQuorum(_) => {
             if plane.machines.len() > 1 {
                 details.push(members());
             }
-            (context.text("status-no-quorum"), Severity::Failure)
+            context.text("status-no-quorum")
         }
-        Problem::Idle(part) => {
+        Symptom::Idle(part) => {
             let mut parts = vec![*part];
             parts.extend(group.peers.iter().filter_map(|peer| {
-                if let Problem::Idle(part) = peer { Some(*part) } else { None }
+                if let Symptom::Idle(part) = peer { Some(*part) } else { None }
             }));
             let leases = plane
                 .machines
@@ -126,36 +63,24 @@ pub(super) fn words(scene: &Scene<'_>, group: &Group) -> Option<Words> {
             details.extend(leases.take(1).map(|countdown| {
                 context.sentence("status-lease", &[("countdown", &countdown.to_string())])
             }));
-            (context.text(id), Severity::Failure)
+            context.text(id)
         }
-        Problem::Ailing { ailment: Ailment::NoSpace, .. } => {
-            (context.text("status-etcd-full"), Severity::Failure)
+        Symptom::Ailing { ailment: Ailment::NoSpace, .. } => context.text("status-etcd-full"),
+        Symptom::Ailing { ailment: Ailment::ExpiredCertificate, .. } => {
+            context.text("status-certificates")
         }
-        Problem::Ailing { ailment: Ailment::ExpiredCertificate, .. } => {
-            (context.text("status-certificates"), Severity::Failure)
-        }
-        Problem::Ailing { part, machine, ailment } => {
+        Symptom::Ailing { part, machine, ailment } => {
             let (part, what) =
                 (part_name(&scene.look(), *part), context.text(ailment_text(*ailment)));
-            (
-                context.sentence(
-                    "status-ailing",
-                    &[("part", &part), ("name", machine), ("what", &what)],
-                ),
-                Severity::Warning,
-            )
+            context
+                .sentence("status-ailing", &[("part", &part), ("name", machine), ("what", &what)])
         }
-        Problem::Master { machine } => {
+        Symptom::Master { machine } => {
             if plane.quorum.holds() && plane.quorum.connected < plane.quorum.voters {
                 details.push(members());
             }
-            match fact(scene, plane, scene.master(&node_key(machine))?) {
-                Some(fact) => (fact, Severity::Warning),
-                None => (
-                    context.sentence("status-master-joins", &[("name", machine)]),
-                    Severity::Progress,
-                ),
-            }
+            let fact = fact(scene, plane, scene.master(&node_key(machine))?);
+            fact.unwrap_or_else(|| context.sentence("status-master-joins", &[("name", machine)]))
         }
         _ => return None,
     };
@@ -163,7 +88,7 @@ pub(super) fn words(scene: &Scene<'_>, group: &Group) -> Option<Words> {
     let detail = details.into_iter().reduce(|summary, detail| {
         context.sentence("status-with-detail", &[("summary", &summary), ("detail", &detail)])
     });
-    Some(Words { severity, fact: summary, detail })
+    Some(Words { fact: summary, detail })
 }
 
 /// `None` if it has power and runs everything, and only has to catch up.
@@ -184,14 +109,4 @@ fn fact(scene: &Scene<'_>, plane: &ControlPlane, machine: &Machine) -> Option<St
             Some(scene.context.locale.with("status-parts-down", &values))
         }
     }
-}
-
-/// The scheduler and the controller manager exit when they lose the API, so they count only while that works.
-fn own_stopped_parts(plane: &ControlPlane, name: &str) -> Vec<ComponentName> {
-    let machines = plane.machines.iter().filter(|machine| *machine.name == *name);
-    let stopped =
-        machines.flat_map(|machine| PARTS.into_iter().zip(machine.parts)).filter(|(part, duty)| {
-            *duty == Duty::Down && (plane.quorum.holds() || *part == ComponentName::Etcd)
-        });
-    stopped.map(|(part, _)| part).collect()
 }

@@ -5,23 +5,22 @@
 //!
 //! | module | its job |
 //! |---|---|
-//! | `grouping` | puts each [problem](podlab_picture::problem) under its cause, which comes from *why* |
-//! | `wording` `masters` | one group in words |
+//! | `rows` | one of the lab's [problems](podlab_lab::problems) as a row |
+//! | `wording` `masters` | one group of symptoms in words |
 //! | `quotation` | what Kubernetes or a container says about it |
 
-mod grouping;
 mod masters;
 mod quotation;
+mod rows;
 mod wording;
 
 use std::sync::Arc;
 
-use podlab_engine::Sort;
-use podlab_lab::cause_of_call;
+use podlab_lab::problems::{self, Problem};
 use podlab_lab::recording::Subject;
 use podlab_model::ObjectKey;
-use podlab_picture::{Picture, problem};
-use podlab_scenario::assumptions::unresolved_calls;
+use podlab_picture::client::{Client, Loss};
+use podlab_picture::{Picture, symptom};
 
 use super::cache;
 use super::scene::Scene;
@@ -31,7 +30,9 @@ use crate::picture::phrase::Phrase;
 use crate::remark::Remark;
 use crate::state::lab::draft::{self, Mistake};
 use crate::symbols::Meaning;
+pub use podlab_lab::problems::Severity;
 pub use quotation::Quotation;
+pub(super) use wording::list;
 
 pub struct Status {
     /// The worst first.
@@ -46,6 +47,8 @@ pub struct Status {
 #[derive(Clone, Debug, Default)]
 pub struct StatusRow {
     pub severity: Severity,
+    /// `None` for a mistake in the edited file.
+    pub problem: Option<Problem>,
     /// What is wrong and what follows from it, such as `web cannot reach db, so requests to /order fail`.
     pub summary: String,
     /// The same without what follows from it.
@@ -67,15 +70,6 @@ pub struct StatusRow {
     pub(super) lanes: Vec<Subject>,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Severity {
-    #[default]
-    Failure,
-    Warning,
-    /// A Pod stops or starts, and nothing is in its way. That is not a problem.
-    Progress,
-}
-
 /// In requests per second, of all clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FailureRate {
@@ -93,15 +87,14 @@ impl Status {
     }
 
     fn work_out(scene: &Scene<'_>, mistake: Option<&Mistake>) -> Self {
-        let groups = grouping::groups(scene);
-        let mut rows = Vec::from_iter(groups.iter().map(|group| wording::row(scene, group)));
-        rows.extend(of_unresolved_calls(scene));
-        rows.stable_sort_by_key(|row| (row.severity, row.clients.is_empty()));
+        let problems = problems::all(&scene.sight());
+        let mut rows = Vec::from_iter(problems.into_iter().map(|problem| rows::of(scene, problem)));
         rows.splice(..0, mistake.map(|mistake| of_mistake(scene, mistake)));
 
         let clients = || scene.picture.clients();
+        let is_certain = |client: &&Client| client.traffic.loss != Some(Loss::AssumedCall);
         let rate = FailureRate {
-            failed: clients().map(|client| client.lost_per_second()).sum(),
+            failed: clients().filter(is_certain).map(|client| client.lost_per_second()).sum(),
             sent: clients().map(|client| u64::from(client.rate)).sum(),
         };
         let is_empty_cluster =
@@ -177,7 +170,7 @@ impl Status {
         ];
         Remark {
             text: scene.context.locale.with("status-with-more", &values),
-            meaning: worst.severity.meaning(),
+            meaning: Meaning::from(worst.severity),
         }
     }
 
@@ -199,7 +192,7 @@ impl Status {
 #[must_use]
 pub fn in_one_line(context: &Context<'_>, drawn: &Picture) -> Option<Phrase> {
     // Most pictures show nothing wrong, and then need no diagnosis.
-    if problem::all(drawn).is_empty() {
+    if symptom::all(drawn).is_empty() {
         return None;
     }
     let status = Status::of(&Scene::of(context)?);
@@ -220,8 +213,8 @@ pub fn in_one_line(context: &Context<'_>, drawn: &Picture) -> Option<Phrase> {
         status.rows.iter().filter(|row| !row.is_passing || !row.clients.is_empty()).filter(is_near);
     let worst = problems.next()?;
 
-    let ink = if worst.severity == Severity::Failure { Ink::Alarm } else { Ink::Busy };
-    let mark = context.symbols.symbol(worst.severity.meaning());
+    let ink = if worst.severity == Severity::Error { Ink::Alarm } else { Ink::Busy };
+    let mark = context.symbols.symbol(Meaning::from(worst.severity));
     let values = [("text", worst.summary.as_str().into()), ("count", problems.count().into())];
     let wordings = [
         context.locale.with("status-with-more", &values),
@@ -248,13 +241,12 @@ impl StatusRow {
     }
 }
 
-impl Severity {
-    #[must_use]
-    pub fn meaning(self) -> Meaning {
-        match self {
-            Self::Failure => Meaning::Bad,
-            Self::Warning => Meaning::Warning,
-            Self::Progress => Meaning::Busy,
+impl From<Severity> for Meaning {
+    fn from(severity: Severity) -> Self {
+        match severity {
+            Severity::Error => Self::Bad,
+            Severity::Warning => Self::Warning,
+            Severity::Progress => Self::Busy,
         }
     }
 }
@@ -267,28 +259,6 @@ fn selection_test(scene: &Scene<'_>) -> impl Fn(&ObjectKey) -> bool {
 }
 
 /// The edited file of an experiment does not load.
-/// A placeholder does without a call whose name does not resolve, so no request shows that problem.
-fn of_unresolved_calls(scene: &Scene<'_>) -> Vec<StatusRow> {
-    let (cluster, locale) = (scene.active.session.cluster(), scene.context.locale);
-    let calls = if scene.is_secret() { Vec::new() } else { unresolved_calls(cluster) };
-    let rows = calls.iter().map(|call| {
-        let setting = call.callee.setting.as_deref().unwrap_or_default();
-        let values =
-            [("name", &*call.workload.name), ("host", &call.callee.host), ("setting", setting)];
-        let cause = cause_of_call(cluster, call);
-        let cause = Vec::from_iter(cause.iter().map(|message| locale.finding(message))).join(" ");
-        StatusRow {
-            severity: Severity::Warning,
-            summary: scene.printable(&locale.sentence("status-unresolved", &values)),
-            detail: Some(scene.printable(cause.trim_end_matches(['.', '。'])))
-                .filter(|text| !text.is_empty()),
-            causes: vec![call.workload.clone()],
-            ..StatusRow::default()
-        }
-    });
-    rows.collect()
-}
-
 fn of_mistake(scene: &Scene<'_>, mistake: &Mistake) -> StatusRow {
     let (summary, advice) = if mistake.is_on_disk {
         (

@@ -1,11 +1,11 @@
-//! What Kubernetes or a container says about a problem. It is always read from the cluster.
+//! What Kubernetes or a container says about a symptom. It is always read from the cluster.
 
+use podlab_lab::problems::{object_of, pod_of};
 use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_picture::pod::Hindrance;
-use podlab_picture::problem::Problem;
+use podlab_picture::symptom::Symptom;
 use podlab_session::RolloutStatus;
 
-use super::grouping::{object_of, pod_of};
 use crate::dashboard::scene::Scene;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,38 +23,38 @@ impl std::fmt::Display for Quotation {
     }
 }
 
-pub(super) fn of(scene: &Scene<'_>, problem: &Problem) -> Option<Quotation> {
-    let object = object_of(problem).filter(|_| !scene.is_secret())?;
-    let hindrance = pod_of(problem).and_then(|pod| scene.pod(pod)?.hindrance);
-    let (label, text) = match problem {
-        Problem::Claim { .. } | Problem::Held { .. } => finalizers(scene, &object),
-        Problem::Terminating { .. } if hindrance == Some(Hindrance::Finalizer) => {
+pub(super) fn of(scene: &Scene<'_>, symptom: &Symptom) -> Option<Quotation> {
+    let object = object_of(symptom).filter(|_| !scene.is_secret())?;
+    let hindrance = pod_of(symptom).and_then(|pod| scene.pod(pod)?.hindrance);
+    let (label, text) = match symptom {
+        Symptom::Claim { .. } | Symptom::Held { .. } => finalizers(scene, &object),
+        Symptom::Terminating { .. } if hindrance == Some(Hindrance::Finalizer) => {
             finalizers(scene, &object)
         }
-        Problem::Terminating { .. } => event(scene, &object, &["Killing", "FailedPreStopHook"]),
-        Problem::Denied { .. } => match scene.cluster.rollout_status(&object) {
+        Symptom::Terminating { .. } => event(scene, &object, &["Killing", "FailedPreStopHook"]),
+        Symptom::Denied { .. } => match scene.cluster.rollout_status(&object) {
             Some(RolloutStatus::CreateFailed(message)) => {
                 Some(("FailedCreate".to_owned(), message))
             }
             _ => event(scene, &object, &["FailedCreate"]),
         },
-        Problem::Failing { status, .. } if status.contains("ImagePull") => {
+        Symptom::Failing { status, .. } if status.contains("ImagePull") => {
             event(scene, &object, &["Failed", "BackOff"])
         }
-        Problem::Failing { .. } if matches!(hindrance, Some(Hindrance::Exited(_))) => {
+        Symptom::Failing { .. } if matches!(hindrance, Some(Hindrance::Exited(_))) => {
             last_words(scene, &object).or_else(|| event(scene, &object, &["BackOff"]))
         }
-        Problem::Unscheduled { .. } => event(scene, &object, &["FailedScheduling"]),
-        Problem::Unready { .. } => event(
+        Symptom::Unscheduled { .. } => event(scene, &object, &["FailedScheduling"]),
+        Symptom::Unready { .. } => event(
             scene,
             &object,
             &["Unhealthy", "FailedMount", "FailedAttachVolume", "FailedCreatePodSandBox"],
         ),
-        Problem::Failing { .. } => event(scene, &object, &["Failed", "BackOff", "Evicted"]),
-        Problem::JobFailed { .. } => {
+        Symptom::Failing { .. } => event(scene, &object, &["Failed", "BackOff", "Evicted"]),
+        Symptom::JobFailed { .. } => {
             event(scene, &object, &["BackoffLimitExceeded", "DeadlineExceeded"])
         }
-        Problem::NodeNotReady { .. } => event(scene, &object, &["NodeNotReady"]),
+        Symptom::NodeNotReady { .. } => event(scene, &object, &["NodeNotReady"]),
         _ => None,
     }?;
     Some(Quotation { object, label, text: scene.printable(&text) })

@@ -1,21 +1,20 @@
-//! A group of problems in words: what is wrong, what follows from it, and why.
+//! A group of symptoms in words: what is wrong, what follows from it, and why.
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::diagnosis::{Health, Subject as Asked};
+use podlab_lab::problems::{Group, Problem, client_of, object_of, pod_of};
 use podlab_lab::recording::{Fact, Period, Subject};
 use podlab_model::{Kind, ObjectKey};
-use podlab_picture::Mark;
-use podlab_picture::client::Client;
+use podlab_picture::client::{Client, Loss};
 use podlab_picture::lane::{Lane, NodeState, Power};
 use podlab_picture::pod::{Hindrance, PodCard};
-use podlab_picture::problem::{Extent, Problem};
 use podlab_picture::quota::Quota;
 use podlab_picture::service::Gap;
-use podlab_picture::workload::{Progress, Workload};
+use podlab_picture::symptom::{Extent, Symptom};
+use podlab_picture::workload::Workload;
 
-use super::grouping::{Group, client_of, object_of, pod_of};
 use super::{Severity, StatusRow, masters, quotation};
-use crate::dashboard::scene::{Scene, node_key};
+use crate::dashboard::scene::Scene;
 use crate::dashboard::{chart, duration};
 use crate::outcome::words::count;
 
@@ -24,16 +23,16 @@ const LATENCY_WINDOW: SimDuration = SimDuration::from_secs(3);
 
 /// The part of a row that is about the cause itself.
 pub(super) struct Words {
-    pub(super) severity: Severity,
     pub(super) fact: String,
     pub(super) detail: Option<String>,
 }
 
-pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
-    let head = &group.head.problem;
+pub(super) fn row(scene: &Scene<'_>, problem: &Problem, group: &Group) -> StatusRow {
+    let (head, severity) = (&group.head.symptom, problem.severity);
     let words = masters::words(scene, group).unwrap_or_else(|| words(scene, group));
+    let is_passing = is_passing(scene, group);
+
     let effects = effects(scene, group);
-    let severity = if effects.is_empty() { words.severity } else { Severity::Failure };
     let summary = match effects.is_empty() {
         true => words.fact.clone(),
         false => scene.context.sentence(
@@ -43,46 +42,45 @@ pub(super) fn row(scene: &Scene<'_>, group: &Group) -> StatusRow {
     };
 
     let mut causes = Vec::from_iter(
-        [head].into_iter().chain(&group.peers).flat_map(|problem| objects(scene, problem)),
+        [head].into_iter().chain(&group.peers).flat_map(|symptom| objects(scene, symptom)),
     );
-    let roots = match root_object(group) {
-        _ if words.severity == Severity::Progress => Vec::new(),
+    let roots = match problem.root_object() {
+        _ if is_passing => Vec::new(),
         // A Pod fails because of its workload's template, and a quota because of a workload.
         Some(root) if !matches!(root.kind, Kind::Pod | Kind::ResourceQuota) => vec![root],
-        _ if client_of(head).is_some() || matches!(head, Problem::Call { .. }) => Vec::new(),
+        _ if client_of(head).is_some() || matches!(head, Symptom::Call { .. }) => Vec::new(),
         root => causes.iter().cloned().chain(root).collect(),
     };
-    causes.extend(root_object(group).filter(|_| severity != Severity::Progress));
+    causes.extend(problem.root_object().filter(|_| severity != Severity::Progress));
     let mut affected =
-        Vec::from_iter(group.effects.iter().flat_map(|problem| objects(scene, problem)));
-    affected.extend(stranded(scene, head).map(|workload| workload.id.0.clone()));
+        Vec::from_iter(group.effects.iter().flat_map(|symptom| objects(scene, symptom)));
+    affected.extend(group.stranded(&scene.sight()).map(|workload| workload.id.0.clone()));
     let links = group.head.diagnosis.iter().flat_map(|found| &found.links);
     affected.extend(links.filter_map(|link| match &link.subject {
         Asked::Object(key) if key.kind == Kind::Service => Some(key.clone()),
         _ => None,
     }));
-    if let Problem::Call { pod, .. } = head {
+    if let Symptom::Call { pod, .. } = head {
         affected.extend(scene.workload(pod).map(|workload| workload.id.0.clone()));
     }
 
-    let all = [head].into_iter().chain(&group.peers).chain(&group.effects);
     StatusRow {
         severity,
         summary: scene.printable(&summary),
         fact: scene.printable(&words.fact),
-        is_passing: words.severity == Severity::Progress,
+        is_passing,
         detail: words.detail.map(|detail| scene.printable(&detail)),
         quotation: quotation::of(scene, head),
         lanes: chart::lanes_of_problem(scene, head, &causes, &affected),
-        clients: all.filter_map(client_of).cloned().collect(),
         causes,
         roots,
         affected,
+        ..StatusRow::default()
     }
 }
 
 /// `a`, `a and b`, or `a, b and c`.
-pub(super) fn list(scene: &Scene<'_>, mut items: Vec<String>) -> String {
+pub(crate) fn list(scene: &Scene<'_>, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     if items.is_empty() {
         return last;
@@ -91,61 +89,44 @@ pub(super) fn list(scene: &Scene<'_>, mut items: Vec<String>) -> String {
     scene.context.sentence("status-list", &[("rest", &rest), ("last", &last)])
 }
 
-/// The objects that a user would select in order to learn about a problem.
-fn objects(scene: &Scene<'_>, problem: &Problem) -> Vec<ObjectKey> {
-    let service = match problem {
-        Problem::Call { service, .. } => scene.service(service),
-        _ => client_of(problem).and_then(|name| scene.service_of_client(name)),
+/// The objects that a user would select in order to learn about a symptom.
+fn objects(scene: &Scene<'_>, symptom: &Symptom) -> Vec<ObjectKey> {
+    let service = match symptom {
+        Symptom::Call { service, .. } => scene.service(service),
+        _ => client_of(symptom).and_then(|name| scene.service_of_client(name)),
     };
     if let Some(service) = service {
         return [&service.id].into_iter().chain(&service.picked).map(|id| id.0.clone()).collect();
     }
 
     let owner =
-        pod_of(problem).and_then(|pod| scene.workload(pod)).map(|workload| workload.id.0.clone());
-    object_of(problem).into_iter().chain(owner).collect()
-}
-
-/// Where *why* has ended, such as at a NetworkPolicy or a machine.
-fn root_object(group: &Group) -> Option<ObjectKey> {
-    let found = group.head.diagnosis.as_ref().filter(|found| found.health == Health::Unwell)?;
-    match &found.cause().subject {
-        Asked::Object(key) => Some(key.clone()),
-        Asked::Machine(name) => Some(node_key(name)),
-        _ => None,
-    }
-}
-
-/// The workloads with a Pod on the machine that has this problem, if that is off or cut off.
-fn stranded<'s>(scene: &'s Scene<'_>, problem: &Problem) -> impl Iterator<Item = &'s Workload> {
-    let node =
-        object_of(problem).filter(|key| key.kind == Kind::Node && scene.is_silent(&key.name));
-    let bands = scene.picture.bands.iter().filter(|band| !band.is_system);
-    bands.flat_map(|band| band.workloads()).filter(move |workload| {
-        let is_there = |pod: &PodCard| {
-            !pod.has_ended && pod.node.as_ref() == node.as_ref().map(|key| &key.name)
-        };
-        node.is_some() && workload.pods.iter().any(is_there)
-    })
+        pod_of(symptom).and_then(|pod| scene.workload(pod)).map(|workload| workload.id.0.clone());
+    object_of(symptom).into_iter().chain(owner).collect()
 }
 
 /// The first sentence of the cause that *why* has found.
 fn cause(scene: &Scene<'_>, group: &Group) -> Option<String> {
     let found = group.head.diagnosis.as_ref().filter(|found| found.health != Health::Healthy)?;
-    let text = scene.context.locale.finding(&found.cause().finding).replace('`', "");
-    let end = [". ", "。"].iter().filter_map(|stop| text.find(stop)).min().unwrap_or(text.len());
-    Some(text[..end].trim_end_matches('.').to_owned())
+    Some(first_sentence(&scene.context.locale.finding(&found.cause().finding)))
 }
 
-fn is_unwell(group: &Group) -> bool {
-    group.head.diagnosis.as_ref().is_some_and(|found| found.health == Health::Unwell)
+/// Without its full stop.
+pub(super) fn first_sentence(text: &str) -> String {
+    let text = text.replace('`', "");
+    let end = [". ", "。"].iter().filter_map(|stop| text.find(stop)).min().unwrap_or(text.len());
+    text[..end].trim_end_matches('.').to_owned()
+}
+
+/// Whether its head is only a Pod or a machine that starts or stops.
+fn is_passing(scene: &Scene<'_>, group: &Group) -> bool {
+    group.own_severity(&scene.sight()) == Severity::Progress
 }
 
 fn words(scene: &Scene<'_>, group: &Group) -> Words {
-    let (context, head) = (&scene.context, &group.head.problem);
+    let (context, head) = (&scene.context, &group.head.symptom);
     let key = object_of(head);
     let named = |id| context.sentence(id, &[("name", key.as_ref().map_or("", |key| &key.name))]);
-    let explained = |severity, fact| Words { severity, fact, detail: cause(scene, group) };
+    let explained = |fact| Words { fact, detail: cause(scene, group) };
 
     if let Some((workload, pod)) =
         pod_of(head).and_then(|pod| scene.workload(pod).zip(scene.pod(pod)))
@@ -156,15 +137,14 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
         return of_node(scene, group, lane);
     }
     match head {
-        Problem::Claim { claim } => match scene
-            .claim(claim)
-            .and_then(|claim| claim.status.as_deref())
-        {
-            Some("Terminating") => explained(Severity::Warning, named("status-claim-terminating")),
-            Some("Lost") => explained(Severity::Failure, named("status-claim-lost")),
-            _ => explained(Severity::Failure, named("status-claim-full")),
-        },
-        Problem::QuotaFull { quota } => {
+        Symptom::Claim { claim } => {
+            match scene.claim(claim).and_then(|claim| claim.status.as_deref()) {
+                Some("Terminating") => explained(named("status-claim-terminating")),
+                Some("Lost") => explained(named("status-claim-lost")),
+                _ => explained(named("status-claim-full")),
+            }
+        }
+        Symptom::QuotaFull { quota } => {
             let meters = scene.quota(quota).into_iter().flat_map(|quota| &quota.meters);
             let full = meters.filter(|meter| meter.used.milli >= meter.hard.milli.max(1));
             let uses = full
@@ -173,50 +153,42 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
             let is_exceeded = scene.quota(quota).is_some_and(Quota::is_exceeded);
             let id = if is_exceeded { "status-quota-exceeded" } else { "status-quota-full" };
             Words {
-                severity: Severity::Warning,
                 fact: context.sentence(id, &values),
                 detail: is_exceeded.then(|| context.sentence("status-quota-exceeded-why", &[])),
             }
         }
         // Only a master has no lane.
-        Problem::NodeNotReady { .. } => {
-            explained(Severity::Warning, named("status-node-not-ready"))
-        }
+        Symptom::NodeNotReady { .. } => explained(named("status-node-not-ready")),
         // The picture only counts the Pods of the system's workloads.
-        Problem::Lacking { workload, missing } if scene.workload(workload).is_none() => {
+        Symptom::Lacking { workload, missing } if scene.workload(workload).is_none() => {
             let values = [("name", (*workload.name).into()), ("count", (*missing).into())];
             let fact = context.locale.with("status-system-unready", &values);
-            match is_unwell(group) {
-                true => explained(Severity::Failure, fact),
-                false => Words { severity: Severity::Progress, fact, detail: None },
+            match group.is_unwell() {
+                true => explained(fact),
+                false => Words { fact, detail: None },
             }
         }
-        Problem::Denied { workload, .. } | Problem::Lacking { workload, .. } => {
+        Symptom::Denied { workload, .. } | Symptom::Lacking { workload, .. } => {
             let missing = scene.workload(workload).map_or(0, |workload| workload.missing);
             let fact = context.locale.with(
                 "status-lacking",
                 &[("name", (*workload.name).into()), ("count", missing.into())],
             );
-            let is_brief = matches!(head, Problem::Lacking { .. }) && !is_unwell(group);
-            explained(if is_brief { Severity::Progress } else { Severity::Failure }, fact)
+            explained(fact)
         }
-        Problem::JobFailed { .. } => explained(Severity::Failure, named("status-job-failed")),
-        Problem::Held { .. } => explained(Severity::Warning, named("status-namespace-held")),
-        Problem::Unlisted { namespace, pods } => {
+        Symptom::JobFailed { .. } => explained(named("status-job-failed")),
+        Symptom::Held { .. } => explained(named("status-namespace-held")),
+        Symptom::Unlisted { namespace, pods } => {
             let values = [("name", (*namespace.name).into()), ("count", (*pods).into())];
-            explained(Severity::Warning, context.locale.with("status-unlisted", &values))
+            explained(context.locale.with("status-unlisted", &values))
         }
-        Problem::LeadsNowhere { .. } => explained(Severity::Failure, named("status-no-endpoints")),
-        Problem::Misrouted { service } => {
+        Symptom::LeadsNowhere { .. } => explained(named("status-no-endpoints")),
+        Symptom::Misrouted { service } => {
             let is_missing =
                 scene.service(service).is_some_and(|service| service.gap == Some(Gap::Missing));
-            explained(
-                Severity::Failure,
-                named(if is_missing { "status-no-service" } else { "status-misrouted" }),
-            )
+            explained(named(if is_missing { "status-no-service" } else { "status-misrouted" }))
         }
-        Problem::Call { .. } => explained(
-            Severity::Failure,
+        Symptom::Call { .. } => explained(
             of_calls(scene, &Vec::from_iter([head].into_iter().chain(&group.peers))).join(" "),
         ),
         _ => of_clients(scene, group),
@@ -225,24 +197,23 @@ fn words(scene: &Scene<'_>, group: &Group) -> Words {
 
 fn of_node(scene: &Scene<'_>, group: &Group, lane: &Lane) -> Words {
     let (context, name) = (&scene.context, ("name", &*lane.node.name));
-    let words =
-        |severity, id, detail| Words { severity, fact: context.sentence(id, &[name]), detail };
+    let words = |id, detail| Words { fact: context.sentence(id, &[name]), detail };
 
-    let id = match (&group.head.problem, lane.power, &lane.state) {
+    let id = match (&group.head.symptom, lane.power, &lane.state) {
         (_, Power::Off, _) => "status-off",
         (_, Power::CutOff, _) => "status-cut-off",
-        (Problem::Unnoticed { .. }, ..) => "status-no-kubelet",
-        (.., NodeState::Cordoned) => return words(Severity::Warning, "status-cordoned", None),
+        (Symptom::Unnoticed { .. }, ..) => "status-no-kubelet",
+        (.., NodeState::Cordoned) => return words("status-cordoned", None),
         (.., NodeState::Pressure(condition)) => {
             let fact = context.sentence("status-pressure", &[name, ("condition", condition)]);
-            return Words { severity: Severity::Failure, fact, detail: None };
+            return Words { fact, detail: None };
         }
-        _ if is_unwell(group) || scene.is_secret() => {
-            return words(Severity::Failure, "status-node-not-ready", cause(scene, group));
+        _ if !is_passing(scene, group) => {
+            return words("status-node-not-ready", cause(scene, group));
         }
-        _ => return words(Severity::Progress, "status-node-not-ready", None),
+        _ => return words("status-node-not-ready", None),
     };
-    words(Severity::Failure, id, (!scene.is_secret()).then_some(what_follows(scene, lane)))
+    words(id, (!scene.is_secret()).then_some(what_follows(scene, lane)))
 }
 
 /// What Kubernetes knows about a node that sends no heartbeat, and what it does next.
@@ -277,7 +248,7 @@ fn what_follows(scene: &Scene<'_>, lane: &Lane) -> String {
 }
 
 fn of_pod(scene: &Scene<'_>, group: &Group, workload: &Workload, pod: &PodCard) -> Words {
-    let (context, head) = (&scene.context, &group.head.problem);
+    let (context, head) = (&scene.context, &group.head.symptom);
     let alike = 1 + group
         .peers
         .iter()
@@ -299,24 +270,22 @@ fn of_pod(scene: &Scene<'_>, group: &Group, workload: &Workload, pod: &PodCard) 
             &[("name", who.clone().into()), ("count", alike.into()), ("value", value.into())],
         )
     };
-    let failure = |fact| Words { severity: Severity::Failure, fact, detail: cause(scene, group) };
-    let progress = |fact| Words { severity: Severity::Progress, fact, detail: None };
+    let failure = |fact| Words { fact, detail: cause(scene, group) };
+    let progress = |fact| Words { fact, detail: None };
 
     match (head, pod.hindrance) {
-        (Problem::Unscheduled { has_reasons: false, .. }, _)
-            if group.head.diagnosis.is_some() && !is_unwell(group) =>
-        {
+        (Symptom::Unscheduled { .. }, _) if is_passing(scene, group) => {
             progress(say("status-pending", String::new()))
         }
         // The cause says that it is Pending.
-        (Problem::Unscheduled { has_reasons: true, .. }, _) if is_unwell(group) => {
+        (Symptom::Unscheduled { has_reasons: true, .. }, _) if group.is_unwell() => {
             failure(say("status-unschedulable", String::new()))
         }
-        (Problem::Unscheduled { .. }, _) => failure(say("status-pending", String::new())),
-        (Problem::Failing { .. }, Some(Hindrance::OutOfMemory(_))) => {
+        (Symptom::Unscheduled { .. }, _) => failure(say("status-pending", String::new())),
+        (Symptom::Failing { .. }, Some(Hindrance::OutOfMemory(_))) => {
             failure(say("status-out-of-memory", String::new()))
         }
-        (Problem::Failing { .. }, Some(Hindrance::Exited(code)))
+        (Symptom::Failing { .. }, Some(Hindrance::Exited(code)))
             if !pod.has_ended && !pod.status.contains("ImagePull") =>
         {
             failure(say(
@@ -324,27 +293,23 @@ fn of_pod(scene: &Scene<'_>, group: &Group, workload: &Workload, pod: &PodCard) 
                 code.to_string(),
             ))
         }
-        (Problem::Failing { status, .. }, _) => failure(say("status-failing", status.clone())),
-        (Problem::Unstable { .. }, _) => {
+        (Symptom::Failing { status, .. }, _) => failure(say("status-failing", status.clone())),
+        (Symptom::Unstable { .. }, _) => {
             let values =
                 [("name", scene.short_name(&pod.id).into()), ("count", pod.restarts.into())];
-            Words {
-                severity: Severity::Warning,
-                fact: context.locale.with("status-unstable", &values),
-                detail: None,
-            }
+            Words { fact: context.locale.with("status-unstable", &values), detail: None }
         }
-        (Problem::Terminating { .. }, Some(Hindrance::Finalizer)) => {
-            Words { severity: Severity::Warning, ..failure(say("status-finalizer", String::new())) }
+        (Symptom::Terminating { .. }, Some(Hindrance::Finalizer)) => {
+            failure(say("status-finalizer", String::new()))
         }
-        (Problem::Unready { .. }, _) if is_unwell(group) || pod.mark == Mark::Unknown => {
+        (Symptom::Unready { .. }, _) if !is_passing(scene, group) => {
             failure(say("status-unready", String::new()))
         }
         _ if workload.sets.len() > 1 && alike <= group.peers.len() => {
             progress(context.sentence("status-rolling-out", &[("name", &workload.id.name)]))
         }
-        (Problem::Terminating { .. }, _) if alike == 1 => progress(shutdown(scene, pod)),
-        (Problem::Terminating { .. }, _) => progress(say("status-terminating", String::new())),
+        (Symptom::Terminating { .. }, _) if alike == 1 => progress(shutdown(scene, pod)),
+        (Symptom::Terminating { .. }, _) => progress(say("status-terminating", String::new())),
         _ => progress(say("status-starting", String::new())),
     }
 }
@@ -398,9 +363,9 @@ fn shutdown(scene: &Scene<'_>, pod: &PodCard) -> String {
 }
 
 /// One clause for each Service that cannot be reached.
-fn of_calls(scene: &Scene<'_>, problems: &[&Problem]) -> Vec<String> {
-    let calls = problems.iter().filter_map(|problem| match problem {
-        Problem::Call { pod, service, .. } => Some((service, scene.workload(pod)?)),
+fn of_calls(scene: &Scene<'_>, symptoms: &[&Symptom]) -> Vec<String> {
+    let calls = symptoms.iter().filter_map(|symptom| match symptom {
+        Symptom::Call { pod, service, .. } => Some((service, scene.workload(pod)?)),
         _ => None,
     });
     let mut services = Vec::from_iter(calls.clone().map(|(service, _)| service));
@@ -419,56 +384,52 @@ fn of_calls(scene: &Scene<'_>, problems: &[&Problem]) -> Vec<String> {
     services.into_iter().map(clause).collect()
 }
 
-/// Requests that fail for a cause which is no other problem in the list.
+/// Requests that fail for a cause which is no other symptom in the list.
 fn of_clients(scene: &Scene<'_>, group: &Group) -> Words {
-    let all = Vec::from_iter([&group.head.problem].into_iter().chain(&group.peers));
+    let all = Vec::from_iter([&group.head.symptom].into_iter().chain(&group.peers));
     let fact = list(scene, of_requests(scene, &all));
     let mut letters = fact.chars();
     let fact = letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect();
 
     let has_cause = group.head.diagnosis.as_ref().is_some_and(|found| found.links.len() > 1);
-    let (severity, detail) = match &group.head.problem {
-        _ if scene.is_secret() => (Severity::Failure, None),
-        Problem::Slow { .. } => (Severity::Warning, latency(scene, &all)),
-        _ if has_cause => (Severity::Failure, cause(scene, group)),
-        Problem::Losing { loss, .. } => (
-            Severity::Failure,
-            Some(
-                scene
-                    .context
-                    .sentence("status-last-error", &[("error", &scene.look().loss(*loss))]),
-            ),
+    let detail = match &group.head.symptom {
+        _ if scene.is_secret() => None,
+        Symptom::Slow { .. } => latency(scene, &all),
+        _ if has_cause => cause(scene, group),
+        Symptom::Losing { loss, .. } => Some(
+            scene.context.sentence("status-last-error", &[("error", &scene.look().loss(*loss))]),
         ),
-        _ => (Severity::Warning, None),
+        _ => None,
     };
-    Words { severity, fact, detail }
+    Words { fact, detail }
 }
 
-fn latency(scene: &Scene<'_>, problems: &[&Problem]) -> Option<String> {
+fn latency(scene: &Scene<'_>, symptoms: &[&Symptom]) -> Option<String> {
     let recent = Period { from: scene.now().saturating_sub(LATENCY_WINDOW), to: SimTime::MAX }
         .within(scene.period_since(SimTime::ZERO));
     let slow =
         scene.recording()?.clients.iter().filter(|client| {
-            problems.iter().any(|problem| client_of(problem) == Some(&client.name))
+            symptoms.iter().any(|symptom| client_of(symptom) == Some(&client.name))
         });
     let millis = slow.filter_map(|client| client.latency_in(recent)).max()?;
     Some(scene.context.sentence("status-latency", &[("millis", &count(millis))]))
 }
 
-/// One clause for each way in which the clients of these problems fare.
-fn of_requests(scene: &Scene<'_>, problems: &[&Problem]) -> Vec<String> {
-    let id_of = |problem: &Problem| match problem {
-        Problem::Losing { extent: Extent::All, .. } => Some("status-requests-fail"),
-        Problem::Losing { .. } => Some("status-some-requests-fail"),
-        Problem::Unanswered { .. } => Some("status-requests-wait"),
-        Problem::Slow { .. } => Some("status-requests-slow"),
+/// One clause for each way in which the clients of these symptoms fare.
+fn of_requests(scene: &Scene<'_>, symptoms: &[&Symptom]) -> Vec<String> {
+    let id_of = |symptom: &Symptom| match symptom {
+        Symptom::Losing { loss: Loss::AssumedCall, .. } => Some("status-requests-may-fail"),
+        Symptom::Losing { extent: Extent::All, .. } => Some("status-requests-fail"),
+        Symptom::Losing { .. } => Some("status-some-requests-fail"),
+        Symptom::Unanswered { .. } => Some("status-requests-wait"),
+        Symptom::Slow { .. } => Some("status-requests-slow"),
         _ => None,
     };
     let clause = |id: &'static str| {
-        let names = problems
+        let names = symptoms
             .iter()
-            .filter(|problem| id_of(problem) == Some(id))
-            .filter_map(|problem| client_of(problem));
+            .filter(|symptom| id_of(symptom) == Some(id))
+            .filter_map(|symptom| client_of(symptom));
         let names = Vec::from_iter(names);
         let clients =
             Vec::from_iter(scene.picture.clients().filter(|client| names.contains(&&client.name)));
@@ -479,6 +440,7 @@ fn of_requests(scene: &Scene<'_>, problems: &[&Problem]) -> Vec<String> {
     let ids = [
         "status-requests-fail",
         "status-some-requests-fail",
+        "status-requests-may-fail",
         "status-requests-wait",
         "status-requests-slow",
     ];
@@ -516,37 +478,15 @@ fn targets(scene: &Scene<'_>, clients: &[&Client]) -> Vec<String> {
     targets
 }
 
-/// What users of the application notice of a problem.
+/// What users of the application notice of a symptom.
 fn effects(scene: &Scene<'_>, group: &Group) -> Vec<String> {
-    let head = &group.head.problem;
-    let is_usable = |pod: &PodCard| {
-        pod.mark == Mark::Ready && pod.node.as_ref().is_none_or(|node| !scene.is_silent(node))
-    };
-    let cut_off = stranded(scene, head)
-        .filter(|workload| workload.has_all_cards() && !workload.pods.iter().any(is_usable));
-    let cut_off = Vec::from_iter(cut_off.map(|workload| &workload.id.name));
-
-    // A Pod that is stopping may still serve, so its workload is left to the row of the new Pod.
-    let suffering = [head]
-        .into_iter()
-        .chain(&group.effects)
-        .filter(|problem| !matches!(problem, Problem::Terminating { .. }));
-    let owners = suffering.filter_map(|problem| {
-        scene.workload(&object_of(problem).filter(|key| key.kind != Kind::PersistentVolumeClaim)?)
-    });
-    let mut down = Vec::new();
-    for workload in owners
-        .filter(|workload| matches!(workload.progress, Progress::Ready { ready: 0, wanted: 1.. }))
-    {
-        if !down.contains(&&workload.id.name) && !cut_off.contains(&&workload.id.name) {
-            down.push(&workload.id.name);
-        }
-    }
+    let sight = scene.sight();
+    let (cut_off, down) = (group.cut_off(&sight), group.without_ready_pod(&sight));
 
     let mut clauses = Vec::new();
     for (id, names) in [("status-unreachable", cut_off), ("status-no-ready-pod", down)] {
         if !names.is_empty() {
-            let all = list(scene, names.iter().map(|name| name.to_string()).collect());
+            let all = list(scene, names.iter().map(|key| key.name.to_string()).collect());
             clauses.push(
                 scene
                     .context
@@ -566,7 +506,7 @@ fn effects(scene: &Scene<'_>, group: &Group) -> Vec<String> {
         let waiting = group
             .effects
             .iter()
-            .filter(|problem| matches!(problem, Problem::Unscheduled { .. }))
+            .filter(|symptom| matches!(symptom, Symptom::Unscheduled { .. }))
             .count();
         clauses.extend((waiting > 0).then(|| {
             scene.context.locale.with("status-pods-pending", &[("count", waiting.into())])

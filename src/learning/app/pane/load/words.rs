@@ -79,7 +79,7 @@ fn kinds(context: &Context<'_>, stats: LoadStats) -> Phrase {
         ("load-reset", stats.of(Outcome::Reset)),
         ("load-timed-out", stats.of(Outcome::TimedOut) + silent),
         ("load-denied", denied),
-        ("load-wrong", stats.of(Outcome::Wrong)),
+        ("load-wrong", stats.of(Outcome::Wrong) + stats.of(Outcome::AssumedCall)),
         ("load-no-name", stats.of(Outcome::NoName)),
         ("load-untrusted", stats.of(Outcome::Untrusted)),
     ];

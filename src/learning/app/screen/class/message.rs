@@ -68,6 +68,7 @@ impl Screen for MessageLine {
         };
         let send = Button::new(context.text("class-send"), WebCommand::ToFront { key: Key::Enter });
         Some(Content::Dialog(Dialog {
+            listing: Vec::new(),
             title: self.title(context),
             filter: Some(context.text("class-write")),
             rows: Vec::new(),

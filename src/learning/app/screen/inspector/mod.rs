@@ -4,6 +4,7 @@
 
 pub mod etcd;
 pub mod page;
+pub mod path;
 pub mod quota;
 pub mod releases;
 pub mod route;

@@ -4,6 +4,7 @@ use podlab_explain::diagnosis::Subject;
 use podlab_model::{Kind, ObjectKey};
 
 use super::etcd::EtcdScreen;
+use super::path::PathScreen;
 use super::quota::QuotaScreen;
 use super::releases::ReleasesScreen;
 use super::route::RouteScreen;
@@ -43,6 +44,7 @@ impl Page {
             Self::Topic(Topic::Releases) => "inspector-rollout",
             Self::Topic(Topic::Termination) => "inspector-termination",
             Self::Topic(Topic::Route) => "inspector-request",
+            Self::Topic(Topic::Path) => "inspector-path",
         }
     }
 
@@ -73,6 +75,7 @@ pub enum Shown {
     Releases(ReleasesScreen),
     Termination(TerminationScreen),
     Route(RouteScreen),
+    Path(PathScreen),
 }
 
 impl Shown {
@@ -91,6 +94,7 @@ impl Shown {
             Topic::Releases => Self::Releases(ReleasesScreen::default()),
             Topic::Termination => Self::Termination(TerminationScreen::default()),
             Topic::Route => Self::Route(RouteScreen::default()),
+            Topic::Path => Self::Path(PathScreen::default()),
         }
     }
 
@@ -115,6 +119,7 @@ impl Shown {
                 Self::Termination(TerminationScreen::of(context, key)?)
             }
             Page::Topic(Topic::Route) => Self::Route(RouteScreen::of(context, key)?),
+            Page::Topic(Topic::Path) => Self::Path(PathScreen::of(context, key)?),
             _ => return None,
         })
     }
@@ -122,7 +127,7 @@ impl Shown {
     /// The object that its cursor is on. `None` for a page that has no list of objects.
     pub(super) fn object(&self, context: &Context<'_>) -> Option<ObjectKey> {
         match self {
-            Self::Why(_) | Self::Text(_) | Self::Route(_) => None,
+            Self::Why(_) | Self::Text(_) | Self::Route(_) | Self::Path(_) => None,
             Self::Scheduler(page) => page.object(context),
             Self::Etcd(page) => page.object(context),
             Self::Quota(page) => page.object(context),
@@ -145,6 +150,7 @@ impl Shown {
             Self::Termination(page) => page,
             Self::Services(page) => page,
             Self::Route(page) => page,
+            Self::Path(page) => page,
         }
     }
 
@@ -160,6 +166,7 @@ impl Shown {
             Self::Termination(page) => page,
             Self::Services(page) => page,
             Self::Route(page) => page,
+            Self::Path(page) => page,
         }
     }
 }

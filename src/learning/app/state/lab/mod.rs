@@ -3,9 +3,11 @@
 pub mod board_view;
 pub mod dial;
 pub mod draft;
+pub mod file_fix;
 pub mod fix_tests;
 pub mod playback;
 pub mod repairs;
+pub mod survival;
 
 use std::sync::Arc;
 
@@ -30,9 +32,11 @@ use crate::shared::Shared;
 use board_view::{BoardCommand, BoardView};
 use dial::Dial;
 use draft::Draft;
+use file_fix::FileFixes;
 use fix_tests::FixTests;
 use playback::Playback;
 use repairs::{NextFailure, Repairs, Step};
+use survival::Survival;
 
 /// So much is simulated between two frames while skipping or comparing: some milliseconds of work.
 pub(crate) const SIGNALS_PER_FRAME: u64 = 2_000;
@@ -51,6 +55,8 @@ pub struct Lab {
     /// Waits for the replays that separate overlapping actions.
     review: Option<Task<Review>>,
     pub fix_tests: FixTests,
+    pub survival: Option<Survival>,
+    pub file_fixes: FileFixes,
     /// Whether the timeline is of interest now. That of a lesson is only during some steps.
     shows_timeline: bool,
 
@@ -212,7 +218,11 @@ impl Lab {
 
     fn dial(&self, index: usize) -> Option<Dial> {
         let plan = self.plan()?;
-        Some(Dial::new(index, plan.failure.protections.get(index)?, plan))
+        let protection = match self.comparison() {
+            Some(comparison) => &comparison.alternatives.get(index)?.protection,
+            None => plan.failure.protections.get(index)?,
+        };
+        Some(Dial::new(index, protection, plan))
     }
 
     /// The last run again, with the chosen protection unless that is another number of masters.
@@ -517,13 +527,31 @@ impl Lab {
     /// Whether [`Self::measure`] has something to do.
     #[must_use]
     pub fn is_measuring(&self, tests_fixes: bool) -> bool {
-        self.live.has_review() || tests_fixes && self.fix_tests.is_incomplete(&self.live)
+        self.live.has_review()
+            || self.is_testing_survival()
+            || self.file_fixes.is_testing()
+            || tests_fixes && self.fix_tests.is_incomplete(&self.live)
     }
 
     /// Continues the replays, or else the tests of the fixes. Returns whether a result has arrived.
     pub fn measure(&mut self, session: &Session, tests_fixes: bool) -> bool {
-        let has_reviewed = self.review();
-        has_reviewed | (tests_fixes && self.fix_tests.work(&self.live, session.scenario()))
+        let has_news = self.review()
+            | self.survival.as_mut().is_some_and(Survival::work)
+            | self.file_fixes.work();
+        if !(tests_fixes && self.fix_tests.work(&self.live, session.scenario())) {
+            return has_news;
+        }
+
+        let best = self.comparison().and_then(Comparison::fix_to_try).cloned();
+        if let Some((plan, fix)) = self.plan().cloned().zip(best) {
+            self.file_fixes.recommend(session, &plan, &fix);
+        }
+        true
+    }
+
+    #[must_use]
+    pub fn is_testing_survival(&self) -> bool {
+        self.survival.as_ref().is_some_and(|survival| !survival.is_complete())
     }
 
     fn review(&mut self) -> bool {

@@ -4,12 +4,14 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_lab::{LiveRun, Standing, is_troubled};
-use podlab_scenario::failure::{self, Failure, Plan, PlanError, Protection, Repeat, Script};
+use podlab_lab::{LabError, LiveRun, Standing, is_rolled_out, is_troubled};
+use podlab_scenario::failure::{self, Failure, Plan, Protection, Repeat, Script};
 use podlab_session::Session;
 
 /// What is still unwell after this long stays so, and the next account names it.
 const RECOVERY_TIME_MAX: SimDuration = SimDuration::from_secs(180);
+/// So long a rollout may take to calm down. Whatever is unwell after that has another cause.
+const CALM_TIME_MAX: SimDuration = SimDuration::from_secs(40);
 /// Longer than the script of a protection waits for its rollout.
 const PROTECTION_TIME_MAX: SimDuration = SimDuration::from_secs(600);
 
@@ -31,16 +33,24 @@ impl NextFailure {
     }
 
     /// The script of the protection, if that comes first, and else the plan.
-    fn next_step(&mut self, session: &Session) -> Result<Step, PlanError> {
-        let failure = failure::find(session.scenario(), &self.name)?;
+    fn next_step(&mut self, session: &Session) -> Result<Step, String> {
+        let failure =
+            failure::find(session.scenario(), &self.name).map_err(|error| error.to_string())?;
         let plan_of = |failure: &Failure, repeat: Option<&Repeat>| {
             Plan::repeating(failure, session.cluster(), self.target.as_deref(), repeat)
+                .map_err(|error| error.to_string())
         };
 
         if let Some((protection, repeat)) = self.protection.take().zip(self.repeat.as_mut()) {
             // Its commands may name a volume or a node that has changed with the repair.
             let protections = vec![Protection { needs: Vec::new(), ..*protection.clone() }];
             let plan = plan_of(&Failure { protections, ..failure.clone() }, Some(repeat))?;
+            // The fix would wait for that rollout in vain.
+            let workload = plan.site.workload_key().and_then(|key| session.cluster().object(&key));
+            if let Some(stuck) = workload.filter(|workload| !is_rolled_out(workload)) {
+                return Err(LabError::BrokenBefore(stuck.name().into()).to_string());
+            }
+
             if failure.prepare.is_empty() {
                 return Ok(Step::Run(Script::to_protect(&plan, &protection.run)));
             }
@@ -73,8 +83,12 @@ impl Repairs {
         // In a lesson, the story may want the other failures.
         let is_due =
             |plan: &&Arc<Plan>| session.lesson().is_sandbox() || plan.failure.name == next.name;
-        let plans = live.broken().filter(is_due).cloned().collect();
-        let until = session.present() + RECOVERY_TIME_MAX;
+        let plans = Vec::from_iter(live.broken().filter(is_due).cloned());
+        let is_recovering = !plans.is_empty()
+            || live.last_repair().is_some_and(|repair| !repair.is_final())
+            || live.last_failure().is_some_and(|failure| !failure.is_final());
+        let until =
+            session.present() + if is_recovering { RECOVERY_TIME_MAX } else { CALM_TIME_MAX };
         Self { plans, next: Some(next), has_started_protection: false, until }
     }
 
@@ -93,6 +107,9 @@ impl Repairs {
 
         let is_running =
             live.last_repair().is_some_and(|item| item.standing() == Standing::Running);
+        if self.has_started_protection && !is_running {
+            self.until = self.until.min(now + CALM_TIME_MAX);
+        }
         if now < self.until && (is_running || self.plans.is_empty() && is_troubled(cluster)) {
             return Ok(Step::Wait);
         }
@@ -112,7 +129,7 @@ impl Repairs {
         let refusal = live.last_repair().and_then(|item| item.refusal.clone());
         let step = match refusal.filter(|_| self.has_started_protection) {
             Some(error) => Err(error),
-            None => next.next_step(session).map_err(|error| error.to_string()),
+            None => next.next_step(session),
         };
         if matches!(step, Ok(Step::Run(_))) {
             (self.has_started_protection, self.until) = (true, now + PROTECTION_TIME_MAX);

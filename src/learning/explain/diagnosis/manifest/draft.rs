@@ -15,6 +15,42 @@ pub struct Hunk {
 }
 
 impl Hunk {
+    /// A file with these changes, in which every other byte stays: its encoding, its byte order mark
+    /// and its line ends. `None` unless it has the old lines.
+    #[must_use]
+    pub fn apply_to_file(hunks: &[Self], bytes: &[u8]) -> Option<Vec<u8>> {
+        let text = podlab_model::text::decode(bytes).ok()?;
+        let mut lines = Vec::from_iter(text.split_inclusive('\n').map(str::to_owned));
+        let ending = |line: &str| line[line.trim_end_matches(['\r', '\n']).len()..].to_owned();
+        let usual = lines
+            .first()
+            .map(|line| ending(line))
+            .filter(|own| !own.is_empty())
+            .unwrap_or_else(|| "\n".to_owned());
+
+        // Every line gets an end for now, and the last one loses it again below.
+        let lacks_end = !text.ends_with('\n');
+        lines.last_mut().filter(|_| lacks_end).into_iter().for_each(|last| last.push_str(&usual));
+
+        let mut ordered = Vec::from_iter(hunks);
+        ordered.stable_sort_by_key(|hunk| hunk.start);
+        for hunk in ordered.into_iter().rev() {
+            let range = hunk.start..hunk.start + hunk.old.len();
+            let old = lines.get(range.clone())?;
+            if !old.iter().map(|line| line.trim_end_matches(['\r', '\n'])).eq(&hunk.old) {
+                return None;
+            }
+            let end = old.first().map_or(usual.clone(), |line| ending(line));
+            lines.splice(range, hunk.new.iter().map(|line| format!("{line}{end}")));
+        }
+
+        let changed = lines.concat();
+        Some(podlab_model::text::encode_like(
+            if lacks_end { changed.trim_end_matches(['\r', '\n']) } else { &changed },
+            bytes,
+        ))
+    }
+
     /// A text with these changes.
     #[must_use]
     pub fn apply_all(hunks: &[Self], text: &str) -> String {

@@ -58,7 +58,7 @@ crate::messages! {
         "slip-inner-space" => InnerSpace {},
         "slip-key-above" => KeyAbove { name: String },
         "slip-comma" => Comma {},
-        "slip-wide-sign" => WideSign {},
+        "slip-wide-sign" => WideSign { sign: String },
         "slip-special-value" => SpecialValue {},
         "slip-own-line" => OwnLine { name: String },
         "slip-separator" => Separator {},

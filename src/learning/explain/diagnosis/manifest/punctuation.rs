@@ -53,8 +53,10 @@ fn signs(line: Line<'_>) -> Vec<Rewording> {
     let mut codes = Vec::new();
 
     let narrow = WIDE_SIGNS.iter().fold(code.to_owned(), |code, (wide, it)| code.replace(wide, it));
-    if narrow != code {
-        codes.push((Finding::WideSign {}, narrow.trim_end().to_owned()));
+    let is_wide = |sign: &char| WIDE_SIGNS.iter().any(|(wide, _)| wide.starts_with(*sign));
+    if let Some(sign) = code.chars().find(is_wide) {
+        let sign = format!("U+{:04X}", u32::from(sign));
+        codes.push((Finding::WideSign { sign }, narrow.trim_end().to_owned()));
     }
     if code.starts_with('-') && !line.is_item() {
         codes.push((Finding::SpaceAfter { sign: "-" }, inserted(code, 1, ' ')));

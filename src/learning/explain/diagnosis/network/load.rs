@@ -192,7 +192,7 @@ fn with_past(cluster: &Cluster, verdict: Verdict, load: &Load, services: &[Objec
 /// An HTTP error was an answer from the first Service, so no Pod that left it was the cause.
 fn suspects<'s>(load: &Load, services: &'s [ObjectKey]) -> &'s [ObjectKey] {
     match (load.last_failure(), services) {
-        (Some((_, Outcome::Wrong)), [_, behind @ ..]) => behind,
+        (Some((_, Outcome::Wrong | Outcome::AssumedCall)), [_, behind @ ..]) => behind,
         _ => services,
     }
 }
@@ -287,7 +287,7 @@ fn is_about_then(removed_at: SimTime, failed_at: SimTime, outcome: Outcome, load
 /// For a text to choose by.
 fn outcome_name(outcome: Outcome) -> &'static str {
     match outcome {
-        Outcome::Ok | Outcome::Wrong => "status",
+        Outcome::Ok | Outcome::Wrong | Outcome::AssumedCall => "status",
         Outcome::NoName => "name",
         Outcome::Refused => "refused",
         Outcome::Reset => "reset",

@@ -181,7 +181,9 @@ impl<'c> Wanted<'c> {
         let catalogue = self.member.site.machine().catalogue();
         let name = reference.name();
         let tag = reference.tag.clone().unwrap_or_default();
-        let guess = Some(Guess { image: self.image.clone(), about: Aspect::Existence });
+        let is_certain = podlab_machine::image::stand_in::is_official(&name);
+        let guess =
+            (!is_certain).then(|| Guess { image: self.image.clone(), about: Aspect::Existence });
         if catalogue.has_repository(&name) {
             let repository = short_name(&name).to_owned();
             let mut tags: Vec<String> = catalogue.listed_tags(&name).map(str::to_owned).collect();

@@ -136,3 +136,21 @@ fn component_in(site: Site<'_>) -> Option<Subject> {
     let component = ComponentName::ALL.into_iter().find(|it| it.as_str() == name)?;
     Some(Subject::Component { component, node: Some(site.node.name.clone()) })
 }
+
+/// The environment of a container's latest instance, with what its image sets.
+pub(super) fn variables_of(
+    cluster: &Cluster,
+    pod: &Pod,
+    container: &str,
+) -> Option<Vec<(String, String)>> {
+    let member =
+        Site::find(cluster, pod)?.members().find(|member| member.spec.name == container)?;
+    Some(
+        member
+            .current()?
+            .env
+            .iter()
+            .map(|(name, value)| (name.to_string(), value.to_string()))
+            .collect(),
+    )
+}

@@ -45,6 +45,8 @@ findings! {
         "scale-down-neighbour" => ScaleDown { owner: ObjectKey, replicas: u64 },
         "scale-to-the-nodes" => FewerReplicas { owner: ObjectKey, replicas: u64 },
         "add-a-node" => AddNode {},
+        "requests-add-up" => AddUp { containers: Vec<String>, resource: String },
+        "use-a-larger-node" => LargerNode { resource: String, wanted: String, is_shared: bool },
     }
 }
 
@@ -112,12 +114,26 @@ pub(super) fn examine(case: &Case<'_>, nodes: &[&NodeInfo]) -> Option<Verdict> {
         });
     }
 
+    let containers = requesting_containers(case.pod, resource);
+    let (is_shared, name) = (containers.len() > 1, || resource.to_owned());
+    let advice = if amount > largest {
+        verdict = verdict
+            .note_if(is_shared.then(|| ShortageFinding::AddUp { containers, resource: name() }));
+        ShortageFinding::LargerNode { resource: name(), wanted: text(resource, amount), is_shared }
+    } else {
+        ShortageFinding::AddNode {}
+    };
+
     let remedy = request_less(case, nodes, resource, &field);
-    Some(
-        verdict
-            .at_field(field)
-            .remedy(remedy.unwrap_or(Remedy::advice(ShortageFinding::AddNode {}))),
-    )
+    Some(verdict.at_field(field).remedy(remedy.unwrap_or(Remedy::advice(advice))))
+}
+
+fn requesting_containers(pod: &Pod, resource: &str) -> Vec<String> {
+    let requesting = pod.spec.containers.iter().filter(|container| {
+        let requests = container.resources.as_ref().and_then(|own| own.requests.as_ref());
+        requests.is_some_and(|requests| requests.contains_key(resource))
+    });
+    requesting.map(|container| container.name.clone()).collect()
 }
 
 /// For a Pod whose own requests are not the reason.

@@ -2,7 +2,7 @@
 
 use podlab_apiserver::preview::Preview;
 use podlab_cluster::Cluster;
-use podlab_model::core::{Container, LimitRange, LimitRangeItem};
+use podlab_model::core::{Container, LimitRange, LimitRangeItem, PersistentVolumeClaim};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Quantity};
 use serde_json::json;
@@ -19,6 +19,9 @@ findings! {
         "limit-range-bound" => Bound { range: ObjectKey, is_maximum: bool, bound: String, resource: String, container: String, is_limit: bool, amount: String },
         "limit-range-violated" => Violated { range: ObjectKey, violations: Vec<String> },
         "limit-range-default-too-low" => DefaultTooLow { range: ObjectKey, resource: String, limit: String, container: String, request: String },
+        "limit-range-storage" => Storage { range: ObjectKey, is_maximum: bool, bound: String, amount: String },
+        "limit-range-units" => Units { amount: String, bytes: i64, bound: String, bound_bytes: i64 },
+        "limit-range-request-storage" => RequestStorage { amount: String },
         "limit-range-keep-within" => KeepWithin { container: String },
         "limit-range-set-limit" => SetLimit { container: String },
     }
@@ -41,7 +44,8 @@ pub(super) fn violated(
     key: &ObjectKey,
     violations: &[String],
 ) -> Verdict {
-    container_out_of_bounds(cluster, attempt, preview, key).unwrap_or_else(|| {
+    let explained = container_out_of_bounds(cluster, attempt, preview, key);
+    explained.or_else(|| claim_out_of_bounds(cluster, attempt, preview, key)).unwrap_or_else(|| {
         let finding = Finding::Violated { range: key.clone(), violations: violations.to_vec() };
         attempt.because(key.clone(), finding).at_field(Field::new(key, "/spec/limits"))
     })
@@ -83,6 +87,42 @@ fn container_out_of_bounds(
     }
     let remedy = Remedy::set(advice, cluster, &field, resources);
     Some(verdict.at_field(field).remedy(remedy))
+}
+
+fn claim_out_of_bounds(
+    cluster: &Cluster,
+    attempt: &Attempt<'_>,
+    preview: &Preview,
+    key: &ObjectKey,
+) -> Option<Verdict> {
+    let range = read::<LimitRange>(cluster, &key.namespace, &key.name)?;
+    let claim = preview.object.as_ref()?.get::<PersistentVolumeClaim>()?;
+    let amount = claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref()?.get("storage")?;
+
+    let limits = range.spec.iter().flat_map(|spec| &spec.limits).enumerate();
+    let (index, bound, is_maximum) = limits
+        .filter(|(_, item)| item.type_ == "PersistentVolumeClaim")
+        .find_map(|(index, item)| {
+            let [minimum, maximum] = [&item.min, &item.max].map(|all| all.as_ref()?.get("storage"));
+            let exceeded =
+                maximum.filter(|bound| is_less(bound, amount)).map(|bound| (index, bound, true));
+            exceeded.or(minimum
+                .filter(|bound| is_less(amount, bound))
+                .map(|bound| (index, bound, false)))
+        })?;
+
+    let bytes = |quantity: &WireQuantity| Some(Quantity::try_from(quantity).ok()?.value());
+    let (bytes, bound_bytes) = (bytes(amount)?, bytes(bound)?);
+    let (amount, bound) = (amount.0.clone(), bound.0.clone());
+    let has_other_unit = amount.ends_with('i') != bound.ends_with('i');
+    let units = Finding::Units { amount: amount.clone(), bytes, bound: bound.clone(), bound_bytes };
+
+    let side = if is_maximum { "max" } else { "min" };
+    let advice = Remedy::advice(Finding::RequestStorage { amount: bound.clone() });
+    let verdict = attempt
+        .because(key.clone(), Finding::Storage { range: key.clone(), is_maximum, bound, amount });
+    let field = Field::new(key, format!("/spec/limits/{index}/{side}/storage"));
+    Some(verdict.note_if(has_other_unit.then_some(units)).at_field(field).remedy(advice))
 }
 
 fn containers(pod: &Pod) -> impl Iterator<Item = &Container> {

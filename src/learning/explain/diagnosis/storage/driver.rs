@@ -142,3 +142,7 @@ fn has_image(spec: &PodSpec, part: &str) -> bool {
     let mut images = spec.containers.iter().filter_map(|container| container.image.as_deref());
     images.any(|image| image.contains(part))
 }
+
+pub(super) fn controller_down(driver: &str) -> Verdict {
+    Verdict::unwell(Finding::ControllerDown { driver: driver.to_owned() })
+}

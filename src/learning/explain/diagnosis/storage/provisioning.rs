@@ -7,11 +7,12 @@ use podlab_model::csi_migration::driver_of;
 use podlab_model::storage::StorageClass;
 use podlab_model::suggest::closest;
 use podlab_model::{Kind, Meta, ObjectKey, Quantity, well_known};
-use podlab_storage::Driver;
+use podlab_storage::{Driver, LOCAL_PATH_PROVISIONER};
 use serde_json::json;
 
 use super::{binding, claim, driver, key_of, placement, snapshot};
 use crate::diagnosis::any_object::near_note;
+use crate::diagnosis::examine::examine;
 use crate::diagnosis::lookup::{kubectl, near_miss, read, warnings};
 use crate::diagnosis::message::findings;
 use crate::diagnosis::node::host::anywhere;
@@ -36,6 +37,8 @@ findings! {
             driver: String,
         },
         "claim-read-write-once" => ReadWriteOnce {},
+        "claim-selector-unsupported" => SelectorUnsupported { claim: ObjectKey, driver: String },
+        "claim-drop-selector" => DropSelector {},
         "claim-source-missing" => SourceMissing { claim: ObjectKey, source: ObjectKey },
         "claim-source-unready" => SourceUnready { claim: ObjectKey, source: ObjectKey },
         "claim-source-larger" => SourceLarger {
@@ -67,10 +70,15 @@ pub(super) fn examine_class(cluster: &Cluster, class: &StorageClass) -> Verdict 
 
     let name = driver_of(&class.provisioner);
     let field = Field::new(&key, "/provisioner");
-    if Driver::named(name).is_none() {
+    if name == LOCAL_PATH_PROVISIONER
+        && let Some(provisioner) = local_path_provisioner(cluster)
+    {
+        if examine(cluster, &provisioner.clone().into()).health != Health::Healthy {
+            return driver::controller_down(name).because_of(provisioner);
+        }
+    } else if Driver::named(name).is_none() {
         return unknown_provisioner(cluster, class, field);
-    }
-    if let Some(verdict) = driver::controller_problem(cluster, name, &field) {
+    } else if let Some(verdict) = driver::controller_problem(cluster, name, &field) {
         return verdict;
     }
 
@@ -88,6 +96,13 @@ pub(super) fn examine_class(cluster: &Cluster, class: &StorageClass) -> Verdict 
     let other = default.filter(|other| is_default && *other != key);
     Verdict::healthy(Finding::Healthy { class: key, driver: name.into() })
         .note_if(other.map(|other| Finding::OtherDefault { other }))
+}
+
+fn local_path_provisioner(cluster: &Cluster) -> Option<ObjectKey> {
+    let deployments = cluster.objects(Kind::Deployment).into_iter();
+    deployments
+        .map(|deployment| deployment.key())
+        .find(|key| &*key.name == "local-path-provisioner")
 }
 
 fn unknown_provisioner(cluster: &Cluster, class: &StorageClass, field: Field) -> Verdict {
@@ -121,8 +136,9 @@ pub(super) fn problem(
     }
 
     let driver = driver_of(&class.provisioner);
-    if let Some(verdict) =
-        access_problem(cluster, claim, driver).or_else(|| source_problem(cluster, claim))
+    if let Some(verdict) = selector_problem(cluster, claim, driver)
+        .or_else(|| access_problem(cluster, claim, driver))
+        .or_else(|| source_problem(cluster, claim))
     {
         return Some(verdict);
     }
@@ -131,7 +147,9 @@ pub(super) fn problem(
     if node.is_none() && waits_for_consumer(class) {
         return None;
     }
-    if let Some(verdict) = node.and_then(|node| driver::node_problem(cluster, driver, node)) {
+    if driver != LOCAL_PATH_PROVISIONER
+        && let Some(verdict) = node.and_then(|node| driver::node_problem(cluster, driver, node))
+    {
         return Some(verdict);
     }
 
@@ -144,16 +162,30 @@ pub(super) fn problem(
     Some(verdict.because_of(anywhere(ComponentName::KubeControllerManager)))
 }
 
-/// Source: the volume capabilities of the two drivers; see [`Driver`].
+/// No provisioner makes a volume for a claim that selects one by its labels.
+fn selector_problem(
+    cluster: &Cluster,
+    claim: &PersistentVolumeClaim,
+    driver: &str,
+) -> Option<Verdict> {
+    claim.spec.as_ref()?.selector.as_ref()?;
+    let field = Field::new(&key_of(claim), "/spec/selector");
+    let remedy = Remedy::remove(Finding::DropSelector {}, cluster, &field);
+    let finding = Finding::SelectorUnsupported { claim: key_of(claim), driver: driver.into() };
+    Some(Verdict::unwell(finding).at_field(field).remedy(remedy))
+}
+
+/// Source: the volume capabilities of the drivers; see [`Driver`].
 fn access_problem(
     cluster: &Cluster,
     claim: &PersistentVolumeClaim,
     driver: &str,
 ) -> Option<Verdict> {
-    let refused: &[&str] = match Driver::named(driver)? {
-        Driver::BuiltIn => &[],
-        Driver::GcePd => &["ReadWriteMany"],
-        Driver::AwsEbs => &["ReadWriteMany", "ReadOnlyMany"],
+    let refused: &[&str] = match Driver::named(driver) {
+        Some(Driver::BuiltIn) => &[],
+        Some(Driver::GcePd) => &["ReadWriteMany"],
+        // The only other provisioner is local-path.
+        Some(Driver::AwsEbs) | None => &["ReadWriteMany", "ReadOnlyMany"],
     };
     let mut modes = claim.spec.as_ref()?.access_modes.iter().flatten();
     let mode = modes.find(|mode| refused.contains(&mode.as_str()))?.clone();

@@ -23,6 +23,8 @@ pub(super) struct Claims {
     /// In each second.
     pub(super) rate: Option<Requests>,
     pub(super) total: Requests,
+    /// The failed requests that are said to belong to no row.
+    pub(super) rest: Option<u64>,
     pub(super) quotations: Vec<Quotation>,
     /// Those that do not say "about".
     pub(super) countdowns: Vec<Countdown>,
@@ -95,6 +97,7 @@ pub(super) fn read(user: &mut Learner) -> Claims {
                 .into_iter()
                 .filter_map(|key| countdown(scene, key))
                 .collect(),
+            rest: history.rest(),
             rows: rows(scene, &history),
             words: Vec::from_iter(words).join(" | "),
             repair,

@@ -132,6 +132,12 @@ fn wrong_counts(claims: &Claims, witness: &Witness, cluster: &Cluster) -> Vec<St
     if blamed > most.0 {
         found.push(format!("the rows add up to {blamed}, but only {} requests failed", most.0));
     }
+    if let Some(rest) = claims.rest.filter(|rest| blamed + rest != total.lost) {
+        found.push(format!(
+            "the rows have {blamed} and {rest} belong to none, but the total is {}",
+            total.lost
+        ));
+    }
     found
 }
 

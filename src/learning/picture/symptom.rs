@@ -1,5 +1,4 @@
-//! Everything in a picture that needs attention. This is the one list of what is wrong: the
-//! status groups it by cause.
+//! Everything in a picture that needs attention. The lab groups these symptoms into problems.
 //!
 //! It reads only the picture, so it knows nobody's actions and cannot give a secret away.
 
@@ -26,7 +25,7 @@ const STABLE_TIME: SimDuration = SimDuration::from_secs(10);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum Problem {
+pub enum Symptom {
     NoQuorum(Quorum),
     /// This part of the control plane works on no machine.
     Idle(ComponentName),
@@ -145,7 +144,7 @@ pub enum Extent {
 
 /// The gravest first.
 #[must_use]
-pub fn all(picture: &Picture) -> Vec<Problem> {
+pub fn all(picture: &Picture) -> Vec<Symptom> {
     let sources = [
         control_plane,
         clients,
@@ -158,36 +157,36 @@ pub fn all(picture: &Picture) -> Vec<Problem> {
         services,
         shortages,
     ];
-    let mut problems = Vec::new();
+    let mut symptoms = Vec::new();
     for source in sources {
-        source(picture, &mut problems);
+        source(picture, &mut symptoms);
     }
-    problems
+    symptoms
 }
 
-fn control_plane(picture: &Picture, problems: &mut Vec<Problem>) {
+fn control_plane(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     let Some(plane) = &picture.control_plane else { return };
     if !plane.quorum.holds() {
-        problems.push(Problem::NoQuorum(plane.quorum));
+        symptoms.push(Symptom::NoQuorum(plane.quorum));
     }
     for part in PARTS {
         for (machine, ailment) in plane.machines.iter().zip(plane.ailments(part)) {
             let ailing =
-                |ailment| Problem::Ailing { part, machine: Arc::clone(&machine.name), ailment };
-            problems.extend(ailment.map(ailing));
+                |ailment| Symptom::Ailing { part, machine: Arc::clone(&machine.name), ailment };
+            symptoms.extend(ailment.map(ailing));
         }
         if !plane.works(part) {
-            problems.push(Problem::Idle(part));
+            symptoms.push(Symptom::Idle(part));
         }
     }
     for machine in &plane.machines {
         if machine.power != Power::On || machine.parts.iter().any(|duty| !duty.mark().is_well()) {
-            problems.push(Problem::Master { machine: Arc::clone(&machine.name) });
+            symptoms.push(Symptom::Master { machine: Arc::clone(&machine.name) });
         }
     }
 }
 
-fn clients(picture: &Picture, problems: &mut Vec<Problem>) {
+fn clients(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     let mut clients = Vec::from_iter(picture.clients());
     clients.reverse();
     clients.stable_sort_by_key(|client| Reverse((client.losing_since, client.rate)));
@@ -195,13 +194,13 @@ fn clients(picture: &Picture, problems: &mut Vec<Problem>) {
     for client in clients {
         let name = Arc::clone(&client.name);
         if let Some(loss) = client.traffic.loss {
-            problems.push(Problem::Losing {
+            symptoms.push(Symptom::Losing {
                 client: name,
                 extent: extent(client, picture.now),
                 loss,
             });
         } else if client.traffic.total() == 0 {
-            problems.push(Problem::Unanswered { client: name });
+            symptoms.push(Symptom::Unanswered { client: name });
         }
     }
 }
@@ -216,19 +215,19 @@ fn extent(client: &Client, now: SimTime) -> Extent {
     }
 }
 
-fn disks(picture: &Picture, problems: &mut Vec<Problem>) {
+fn disks(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     let is_full = |claim: &Claim| {
         let mut faults = claim.mounts.iter().map(|mount| &mount.fault).chain([&claim.fault]);
         faults.any(|fault| *fault == Some(DiskFault::Full))
     };
     for claim in picture.claims() {
         if is_full(claim) || matches!(claim.status.as_deref(), Some("Terminating" | "Lost")) {
-            problems.push(Problem::Claim { claim: claim.id.clone() });
+            symptoms.push(Symptom::Claim { claim: claim.id.clone() });
         }
     }
 }
 
-fn nodes(picture: &Picture, problems: &mut Vec<Problem>) {
+fn nodes(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for (index, lane) in picture.lanes.iter().enumerate() {
         let node = lane.node.clone();
         match lane.state {
@@ -237,42 +236,42 @@ fn nodes(picture: &Picture, problems: &mut Vec<Problem>) {
                 let tallies = picture.workloads().map(|workload| workload.spread.lanes[index]);
                 let doubted = tallies.filter(|tally| tally.worst >= Some(Mark::Unknown));
                 let pods = doubted.map(|tally| tally.count - tally.well).sum();
-                problems.push(Problem::NodeNotReady { node, pods });
+                symptoms.push(Symptom::NodeNotReady { node, pods });
             }
             _ if lane.power != Power::On => {
-                problems.push(Problem::Unnoticed { node, power: lane.power })
+                symptoms.push(Symptom::Unnoticed { node, power: lane.power })
             }
             NodeState::Cordoned | NodeState::Pressure(_) => {
-                problems.push(Problem::Restricted { node })
+                symptoms.push(Symptom::Restricted { node })
             }
             NodeState::Ready | NodeState::Forbidden => {}
         }
     }
 }
 
-fn denials(picture: &Picture, problems: &mut Vec<Problem>) {
+fn denials(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for workload in picture.workloads() {
-        let denied = |denial| Problem::Denied { workload: workload.id.clone(), denial };
-        problems.extend(workload.denial.map(denied));
+        let denied = |denial| Symptom::Denied { workload: workload.id.clone(), denial };
+        symptoms.extend(workload.denial.map(denied));
     }
     for quota in picture.bands.iter().flat_map(|band| &band.quotas) {
         // A resource that is forbidden altogether is always at its limit.
         if quota.meters.iter().any(|meter| meter.used.milli >= meter.hard.milli.max(1)) {
-            problems.push(Problem::QuotaFull { quota: quota.id.clone() });
+            symptoms.push(Symptom::QuotaFull { quota: quota.id.clone() });
         }
     }
 }
 
-fn failed_jobs(picture: &Picture, problems: &mut Vec<Problem>) {
+fn failed_jobs(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for job in picture.workloads() {
         if matches!(job.progress, Progress::Done { has_failed: true, .. }) {
-            problems.push(Problem::JobFailed { job: job.id.clone(), reason: job.failure.clone() });
+            symptoms.push(Symptom::JobFailed { job: job.id.clone(), reason: job.failure.clone() });
         }
     }
 }
 
 /// The latest first.
-fn pods(picture: &Picture, problems: &mut Vec<Problem>) {
+fn pods(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     let cards = picture
         .workloads()
         .flat_map(|workload| workload.pods.iter().map(move |pod| (workload, pod)));
@@ -281,10 +280,10 @@ fn pods(picture: &Picture, problems: &mut Vec<Problem>) {
     );
     found.reverse();
     found.stable_sort_by_key(|(since, _)| Reverse(*since));
-    problems.extend(found.into_iter().map(|(_, problem)| problem));
+    symptoms.extend(found.into_iter().map(|(_, symptom)| symptom));
 }
 
-fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Problem> {
+fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Symptom> {
     // A Pod that has failed stays listed, but is old news once it is replaced or given up.
     let is_settled = match workload.progress {
         Progress::Ready { ready, wanted } => ready >= wanted,
@@ -293,26 +292,26 @@ fn of_pod(workload: &Workload, card: &PodCard, now: SimTime) -> Option<Problem> 
     };
     let pod = card.id.clone();
     Some(match card.mark {
-        Mark::Terminating => Problem::Terminating { pod },
+        Mark::Terminating => Symptom::Terminating { pod },
         Mark::Ready if card.restarts > 1 && now.since(card.since) < STABLE_TIME => {
-            Problem::Unstable { pod }
+            Symptom::Unstable { pod }
         }
-        Mark::Starting | Mark::Unknown => Problem::Unready { pod },
+        Mark::Starting | Mark::Unknown => Symptom::Unready { pod },
         _ if workload.mark.is_well() || card.has_ended && is_settled => return None,
-        Mark::Broken => Problem::Failing { pod, status: card.status.clone() },
-        Mark::Waiting => Problem::Unscheduled { pod, has_reasons: !card.refusals.is_empty() },
+        Mark::Broken => Symptom::Failing { pod, status: card.status.clone() },
+        Mark::Waiting => Symptom::Unscheduled { pod, has_reasons: !card.refusals.is_empty() },
         _ => return None,
     })
 }
 
-fn namespaces(picture: &Picture, problems: &mut Vec<Problem>) {
+fn namespaces(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for band in &picture.bands {
         if band.ending.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
-            problems.push(Problem::Held { namespace: band.id.clone() });
+            symptoms.push(Symptom::Held { namespace: band.id.clone() });
         }
         let rest = band.rest.spread.all;
         if !band.is_system && !rest.is_well() {
-            problems.push(Problem::Unlisted {
+            symptoms.push(Symptom::Unlisted {
                 namespace: band.id.clone(),
                 pods: rest.count - rest.well,
             });
@@ -320,15 +319,15 @@ fn namespaces(picture: &Picture, problems: &mut Vec<Problem>) {
     }
 }
 
-fn services(picture: &Picture, problems: &mut Vec<Problem>) {
+fn services(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for service in picture.services() {
         let id = service.id.clone();
         if service.gap == Some(Gap::PicksNoPod) {
-            problems.push(Problem::LeadsNowhere { service: id });
+            symptoms.push(Symptom::LeadsNowhere { service: id });
         } else if service.has_wrong_port()
             || matches!(service.gap, Some(Gap::NoPort(_) | Gap::Missing))
         {
-            problems.push(Problem::Misrouted { service: id });
+            symptoms.push(Symptom::Misrouted { service: id });
         }
     }
     for attempt in picture
@@ -336,7 +335,7 @@ fn services(picture: &Picture, problems: &mut Vec<Problem>) {
         .flat_map(|workload| &workload.calls)
         .filter_map(|call| call.failed.clone())
     {
-        problems.push(Problem::Call {
+        symptoms.push(Symptom::Call {
             pod: attempt.pod,
             service: attempt.service,
             url: attempt.url,
@@ -345,9 +344,9 @@ fn services(picture: &Picture, problems: &mut Vec<Problem>) {
 }
 
 /// While a Pod starts or stops, its controller may be right to wait.
-fn shortages(picture: &Picture, problems: &mut Vec<Problem>) {
+fn shortages(picture: &Picture, symptoms: &mut Vec<Symptom>) {
     for workload in picture.workloads().filter(|it| it.missing > 0 && it.spread.all.is_well()) {
-        problems
-            .push(Problem::Lacking { workload: workload.id.clone(), missing: workload.missing });
+        symptoms
+            .push(Symptom::Lacking { workload: workload.id.clone(), missing: workload.missing });
     }
 }
