@@ -1,8 +1,8 @@
-//! An attempt as it goes into an address: without what every podlab has, and with nothing twice.
+//! An attempt as it goes into an address: without what every podlab has, and easy to compress.
 
-use serde_json::Value;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
-use podlab_app::state::lab::draft;
 use podlab_app::state::lesson_list::LessonList;
 use podlab_app::update::shell::own_words;
 use podlab_scenario::Scenario;
@@ -16,20 +16,42 @@ fn listed_words() -> String {
     serde_json::to_string(&app_words::note(own_words())).expect("an input is JSON")
 }
 
-/// What a link has in place of the editor's file, if that is the attempt's own scenario.
-const OWN_DRAFT: &str = r#"{"note":"app: the scenario's file"}"#;
+/// A written file as a link has it. Unlike Base64, its text is compressed together with the
+/// scenario's, which it often repeats.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+enum TextInput {
+    WriteText { name: String, text: String },
+}
 
-fn written_draft(scenario_text: &str) -> String {
-    let input = Input::WriteFile { name: draft::FILE.to_owned(), bytes: scenario_text.into() };
-    serde_json::to_string(&input).expect("an input is JSON")
+/// Replaces the inputs for which `convert` has another. Damaged lines stay for the parser to report.
+fn with_inputs(lines: &str, convert: impl Fn(&Value) -> Option<Value>) -> String {
+    let converted = |line: &str| {
+        let mut entry: Value = serde_json::from_str(line).ok()?;
+        let input = entry.get_mut("input")?;
+        *input = convert(input)?;
+        Some(format!("{entry}\n"))
+    };
+    lines
+        .split_inclusive('\n')
+        .map(|line| converted(line).unwrap_or_else(|| line.to_owned()))
+        .collect()
+}
+
+fn as_text(input: &Value) -> Option<Value> {
+    let Input::WriteFile { name, bytes } = Input::deserialize(input).ok()? else { return None };
+    Some(json!(TextInput::WriteText { name, text: String::from_utf8(bytes).ok()? }))
+}
+
+fn as_bytes(input: &Value) -> Option<Value> {
+    let TextInput::WriteText { name, text } = TextInput::deserialize(input).ok()?;
+    Some(json!(Input::WriteFile { name, bytes: text.into_bytes() }))
 }
 
 /// If the attempt in `text` is of a built-in lesson, its header only names that.
 pub(crate) fn shortened(text: &str, scenario: &Scenario, lessons: &LessonList) -> String {
     let (header, lines) = text.split_once('\n').expect("an attempt has a header");
-    let lines = lines
-        .replace(&listed_words(), USUAL_WORDS)
-        .replace(&written_draft(&scenario.text), OWN_DRAFT);
+    let lines = with_inputs(&lines.replace(&listed_words(), USUAL_WORDS), as_text);
 
     let mut header: Value = serde_json::from_str(header).expect("the header is JSON");
     if lessons.find(scenario.name()).is_ok_and(|known| known.text == scenario.text) {
@@ -52,12 +74,7 @@ pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Atte
         header["scenario"] = (*scenario.text).into();
         header["sha256"] = scenario_hash(&scenario.text).into();
     }
-    let Some(scenario_text) = header["scenario"].as_str() else {
-        return Attempt::parse(file, text);
-    };
 
-    let lines = lines
-        .replace(USUAL_WORDS, &listed_words())
-        .replace(OWN_DRAFT, &written_draft(scenario_text));
+    let lines = with_inputs(&lines.replace(USUAL_WORDS, &listed_words()), as_bytes);
     Attempt::parse(file, &format!("{header}\n{lines}"))
 }
