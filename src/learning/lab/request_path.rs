@@ -80,10 +80,9 @@ impl Walk<'_> {
         };
         self.hops.extend(route.ingress.iter().map(|ingress| passed(ingress, HopKind::Ingress)));
         let workloads = self.behind(&route.service);
-        self.hops.push(passed(
-            &route.service,
-            HopKind::Service { endpoints: workloads.iter().map(|(_, ready)| ready).sum() },
-        ));
+        let (service_hop, endpoints) =
+            (self.hops.len(), workloads.iter().map(|(_, ready)| ready).sum());
+        self.hops.push(passed(&route.service, HopKind::Service { endpoints }));
         self.hops.extend(
             workloads.iter().map(|(key, ready)| passed(key, HopKind::Workload { ready: *ready })),
         );
@@ -96,7 +95,8 @@ impl Walk<'_> {
         if let Some(cause) = found.as_ref().map(|found| found.cause()) {
             // Whatever is not in the Ingress or the Service keeps the request from a Pod.
             let own = self.hops.iter().position(|hop| Some(&hop.object) == cause.subject.key());
-            let stop = own.unwrap_or(self.hops.len() - workloads.len().max(1));
+            let last = if endpoints == 0 { service_hop } else { self.hops.len() - 1 };
+            let stop = own.unwrap_or(service_hop + 1).min(last);
             self.hops[stop].state = HopState::Stops(cause.finding.clone());
             self.hops[stop + 1..].iter_mut().for_each(|hop| hop.state = HopState::NotReached);
         }

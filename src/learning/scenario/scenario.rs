@@ -445,6 +445,12 @@ impl Scenario {
             return Some(error);
         }
 
+        if self.spec().defaults.is_some_and(|defaults| defaults.has_visitors)
+            && let Err(error) = assumptions::spread_ingress(cluster)
+        {
+            return Some(error);
+        }
+
         if let Some(Err(error)) =
             self.spec().defaults.map(|defaults| defaults.label_nodes(cluster, self.spec()))
         {

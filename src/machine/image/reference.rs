@@ -52,7 +52,9 @@ impl Reference {
             ));
         }
 
-        let is_valid = repository.split('/').all(is_valid_component)
+        let is_in_host = |sign: char| sign.is_ascii_alphanumeric() || "._-:[]".contains(sign);
+        let is_valid = registry.chars().all(is_in_host)
+            && repository.split('/').all(is_valid_component)
             && tag.is_none_or(is_valid_tag)
             && digest.is_none_or(is_valid_digest);
         if !is_valid {

@@ -240,6 +240,6 @@ fn the_protections_against_a_dead_node_are_those_of_the_workload_that_it_hits_ha
 #[test]
 fn one_of_several_replicas_is_not_said_to_lose_all_data() {
     let output = broken("sigterm --from", &deployment("db", "replicas: 2", "image: redis:8"));
-    assert!(output.contains("A Pod of db lost its data."), "{output}");
+    assert!(output.contains("Each affected Pod of db lost its"), "{output}");
     assert!(!output.contains("is lost.") && !output.contains("To keep its data"), "{output}");
 }

@@ -20,6 +20,8 @@ risk-hook-variable = The preStop hook of container { $container } will fail: Kub
 risk-write-value = Write the value of { $variable } into the hook, or let a shell expand it.
 risk-pattern-path = ingress-nginx 1.12 and newer reject { $ingress }: the path { $path } has the type { $kind }, which allows no regular expression.
 risk-use-path-type = Set `pathType: ImplementationSpecific`.
+risk-fixed-rewrite = { $ingress } rewrites every path below { $path } to just { $target }, so the rest of the path never reaches the application.
+risk-keep-path = Remove `rewrite-target`, or capture the rest: the path `/api(/|$)(.*)` with the target `/$2`.
 risk-lost-and-found = On a cloud disk, { $workload } would not start: its database needs an empty directory, and { $path } would contain `lost+found`.
 risk-use-sub-path = { $is_postgres ->
     [yes] Before the first start, set PGDATA to a subdirectory of the mount.

@@ -7,6 +7,8 @@ risk-hook-variable = 容器 { $container } 的 preStop 钩子会失败：Kuberne
 risk-write-value = 把 { $variable } 的值直接写进钩子，或让 shell 展开它。
 risk-pattern-path = ingress-nginx 1.12 及更新版本会拒绝 { $ingress }：路径 { $path } 的类型是 { $kind }，不允许正则表达式。
 risk-use-path-type = 设置 `pathType: ImplementationSpecific`。
+risk-fixed-rewrite = { $ingress } 把 { $path } 之下的所有路径都改写为 { $target }，因此应用程序收不到路径的其余部分。
+risk-keep-path = 移除 `rewrite-target`，或捕获其余部分：路径写 `/api(/|$)(.*)`，目标写 `/$2`。
 risk-lost-and-found = 在云盘上 { $workload } 无法启动：数据库需要空目录，而 { $path } 会包含 `lost+found`。
 risk-use-sub-path = { $is_postgres ->
     [yes] 在首次启动前，把 PGDATA 设为挂载点的子目录。

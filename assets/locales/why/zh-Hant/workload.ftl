@@ -7,6 +7,8 @@ risk-hook-variable = 容器 { $container } 的 preStop 會失敗：Kubernetes �
 risk-write-value = 把 { $variable } 的值直接寫進去，或讓 shell 展開它。
 risk-pattern-path = ingress-nginx 1.12 及更新版本會拒絕 { $ingress }：路徑 { $path } 的類型是 { $kind }，不允許正規表示式。
 risk-use-path-type = 設定 `pathType: ImplementationSpecific`。
+risk-fixed-rewrite = { $ingress } 把 { $path } 之下的所有路徑都改寫為 { $target }，因此應用程式收不到路徑的其餘部分。
+risk-keep-path = 移除 `rewrite-target`，或擷取其餘部分：路徑寫 `/api(/|$)(.*)`，目標寫 `/$2`。
 risk-lost-and-found = 在雲端磁碟上 { $workload } 無法啟動：資料庫需要空目錄，而 { $path } 會包含 `lost+found`。
 risk-use-sub-path = { $is_postgres ->
     [yes] 在首次啟動前，把 PGDATA 設為掛載點的子目錄。

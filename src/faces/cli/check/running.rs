@@ -332,10 +332,13 @@ impl Trials<'_> {
                 .saying([self.sentence(run, call), words::doubt(self.locale, &Doubt::Internet)]);
         }
 
-        let rerun = reruns
-            .into_iter()
-            .find(|(rerun, _)| rerun.health == Health::Unwell)
-            .and_then(|(_, guess)| guess);
+        let rerun = reruns.into_iter().find(|(rerun, _)| rerun.health == Health::Unwell);
+        let problem = &match rerun {
+            Some((_, guess)) => {
+                Problem::diagnosed(run.cluster(), self.folder.own_manifests(), found.clone(), guess)
+            }
+            None => problem.clone(),
+        };
         let waited_for = self
             .folder
             .stand_ins()
@@ -343,7 +346,7 @@ impl Trials<'_> {
             .next()
             .cloned()
             .filter(|_| found.cause().finding.id == "job-deadline");
-        let guess = rerun.or(waited_for.map(|image| Guess { image, about: Aspect::Program }));
+        let guess = waited_for.map(|image| Guess { image, about: Aspect::Program });
         self.finding(
             what,
             run,

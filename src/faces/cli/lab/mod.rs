@@ -355,8 +355,13 @@ impl Stage {
             .any(|problem| problem.severity == Severity::Error)
         {
             let path = path.display();
+            let place = if disks == Some(Disks::Cloud) {
+                " on the block disks that this failure requires,"
+            } else {
+                ""
+            };
             warn(format!(
-                "part of {path} is unhealthy before any failure is injected; run `podlab check \
+                "part of {path} is unhealthy{place} before any failure is injected; run `podlab check \
                  {path}` to see why"
             ));
         }

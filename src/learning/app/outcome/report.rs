@@ -166,7 +166,12 @@ pub(crate) fn requests(locale: &Locale, account: &Account) -> Vec<Sentence> {
             say("lab-lost-none-for-certain", &[("sent", &sent)], Meaning::Text)
         }
         Ok(0) if has_ended && is_success_news && lost_otherwise == 0 => {
-            say("lab-lost-none", &[("sent", &sent)], Meaning::Good);
+            let id = if outcome.requests_lost.anyway > 0 {
+                "lab-lost-none-of-working"
+            } else {
+                "lab-lost-none"
+            };
+            say(id, &[("sent", &sent)], Meaning::Good);
             if account.unreached.is_some() {
                 say("lab-uncalled", &[("name", name)], Meaning::Warning);
             }

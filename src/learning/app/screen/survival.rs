@@ -179,7 +179,7 @@ impl Screen for SurvivalScreen {
         let (survival, mut board) = (survival(context)?, Board::default());
         board.paragraph(vec![progress(context, survival)]);
         let heads = [
-            "lab-all-workload",
+            "survival-workload",
             "survival-failure",
             "survival-failed",
             "survival-down",

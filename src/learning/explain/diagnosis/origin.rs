@@ -88,8 +88,7 @@ pub(super) fn home_files(cluster: &Cluster, is_wanted: &dyn Fn(&str) -> bool) ->
                 Node::Directory(inner) => add(inner, &format!("{path}{name}/"), is_wanted, found),
                 Node::File(file) if is_wanted(name) && file.len() <= FILE_BYTES_MAX => {
                     // kubectl could not have read it either.
-                    let Ok(text) = podlab_model::text::decode(&file.bytes()).map(String::from)
-                    else {
+                    let Ok(text) = podlab_model::text::decode(&file.bytes()) else {
                         continue;
                     };
                     found.push(HomeFile { path: format!("{path}{name}"), text });

@@ -22,6 +22,8 @@ findings! {
         "risk-write-value" => WriteValue { variable: String },
         "risk-pattern-path" => PatternPath { ingress: ObjectKey, path: String, kind: String },
         "risk-use-path-type" => UsePathType {},
+        "risk-fixed-rewrite" => FixedRewrite { ingress: ObjectKey, path: String, target: String },
+        "risk-keep-path" => KeepPath {},
         "risk-lost-and-found" => LostAndFound { workload: ObjectKey, path: String },
         "risk-use-sub-path" => UseSubPath { is_postgres: bool },
         "risk-shared-disk" => SharedDisk { workload: ObjectKey, claim: String },
@@ -32,6 +34,8 @@ findings! {
         "risk-set-fs-group" => SetFsGroup { user: i64 },
     }
 }
+
+const REWRITE_ANNOTATION: &str = "nginx.ingress.kubernetes.io/rewrite-target";
 
 pub struct Risk {
     pub diagnosis: Diagnosis,
@@ -49,6 +53,8 @@ pub fn risks(cluster: &Cluster) -> Vec<Risk> {
     for ingress in cluster.all::<Ingress>() {
         let key =
             ObjectKey::new(Kind::Ingress, ingress.metadata.namespace(), ingress.metadata.name());
+        risks
+            .extend(fixed_rewrite(&ingress, &key).map(|verdict| risk(key.clone(), verdict, false)));
         risks.extend(
             pattern_in_plain_path(cluster, &ingress, &key).map(|verdict| risk(key, verdict, true)),
         );
@@ -71,6 +77,23 @@ pub fn risks(cluster: &Cluster) -> Vec<Risk> {
         }
     }
     risks
+}
+
+/// Since ingress-nginx 0.22, `rewrite-target` replaces the whole path. podlab's clients ask only for
+/// the path itself, and so would never notice. Source: its `docs/examples/rewrite`.
+fn fixed_rewrite(ingress: &Ingress, key: &ObjectKey) -> Option<Verdict> {
+    let target =
+        ingress.metadata.annotation(REWRITE_ANNOTATION).filter(|target| !target.contains('$'))?;
+    let rules = ingress.spec.as_ref()?.rules.iter().flatten();
+    let entries = rules.filter_map(|rule| rule.http.as_ref()).flat_map(|http| &http.paths);
+    let mut prefixes =
+        entries.filter(|entry| entry.path_type != "Exact").filter_map(|entry| entry.path.clone());
+    let path = prefixes.find(|path| path != target)?;
+
+    let field =
+        Field::new(key, format!("/metadata/annotations/{}", REWRITE_ANNOTATION.replace('/', "~1")));
+    let finding = Finding::FixedRewrite { ingress: key.clone(), path, target: target.to_owned() };
+    Some(Verdict::unwell(finding).at_field(field).remedy(Remedy::advice(Finding::KeepPath {})))
 }
 
 /// Source: `ValidatePathType` in ingress-nginx, which its admission webhook applies by default since
@@ -247,8 +270,10 @@ fn needs_empty_directory(
     let value = |name: &str| {
         variables.iter().find(|(own, _)| own == name).map(|(_, value)| value.trim_end_matches('/'))
     };
-    let root = Some(mount.mount_path.trim_end_matches('/'))
-        .filter(|_| mount.sub_path.is_none() && mount.sub_path_expr.is_none())?;
+    if mount.sub_path.is_some() || mount.sub_path_expr.is_some() {
+        return None;
+    }
+    let root = mount.mount_path.trim_end_matches('/');
 
     let mut words = container.command.iter().chain(&container.args).flatten();
     let is_old_mysql = container.image.as_deref().is_some_and(|image| image.contains("mysql:5"));

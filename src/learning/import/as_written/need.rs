@@ -166,7 +166,10 @@ impl Need {
 
         self.names().iter().any(|name| {
             is_secret
-                && (told.contains(name) || *name == own && text(&object["kind"]).contains("Secret"))
+                && (told.contains(name)
+                    || *name == own
+                        && text(&object["kind"]).contains("Secret")
+                        && spec["target"]["name"].is_null())
                 || runs_servers && pod_template(object).is_none() && name.contains(own)
         })
     }

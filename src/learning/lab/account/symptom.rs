@@ -13,9 +13,12 @@ pub(super) fn has_appeared(symptom: Symptom, share: &Share<'_>) -> bool {
     match symptom {
         Symptom::Pending => has_fact(|fact| matches!(fact, Fact::Unschedulable { .. })),
         Symptom::Refused => has_fact(|fact| matches!(fact, Fact::NotCreated { .. })),
-        Symptom::PullError => {
-            has_fact(|fact| matches!(fact, Fact::PullFailed { .. } | Fact::PullBackOff {}))
-        }
+        Symptom::PullError => has_fact(|fact| {
+            matches!(
+                fact,
+                Fact::PullFailed { .. } | Fact::PullBackOff {} | Fact::CannotStart { .. }
+            )
+        }),
         Symptom::Crash => {
             has_fact(|fact| matches!(fact, Fact::Crashed { .. } | Fact::Struck { .. }))
         }

@@ -337,7 +337,10 @@ impl Comparison {
     }
 
     fn is_harmless(&self) -> bool {
-        is_harmless(self.reference()) && self.baseline.is_harmless()
+        // Beside an earlier problem, a failure without any effect has no time to recover either.
+        let has_no_effect =
+            self.reference().iter().chain([&self.baseline]).all(|outcome| outcome.harms.is_empty());
+        has_no_effect || is_harmless(self.reference()) && self.baseline.is_harmless()
     }
 
     #[must_use]

@@ -89,6 +89,12 @@ pub fn all(sight: &Sight<'_>) -> Vec<Problem> {
     let calls = if sight.is_secret { Vec::new() } else { assumed_calls(sight.cluster) };
 
     for group in grouping::groups(sight) {
+        if sight.own.is_some()
+            && group.effects.is_empty()
+            && group.head.diagnosis.as_ref().is_some_and(is_on_purpose)
+        {
+            continue;
+        }
         add(sight, &mut problems, Problem::seen(sight, group, &calls));
     }
     if sight.examines_all {
@@ -104,6 +110,8 @@ pub fn all(sight: &Sight<'_>) -> Vec<Problem> {
             !matches!(problem.evidence, Evidence::Rejected(_)),
             problem.severity,
             problem.clients().next().is_none(),
+            problem.place.is_none(),
+            problem.place.as_ref().map(|place| (place.file.clone(), place.line)),
         )
     });
     problems
@@ -252,8 +260,12 @@ impl Problem {
         let doubt = own.and_then(|own| Doubt::about(cluster, own, &diagnosis, guess));
         let is_dormant =
             diagnosis.symptom().subject.key().is_some_and(|key| DORMANT_KINDS.contains(&key.kind));
+        // The controller serves a certificate of its own, so requests still arrive.
+        let is_about_certificate = own.is_some()
+            && diagnosis.cause().finding.id.starts_with("tls-")
+            && diagnosis.symptom().subject.key().is_some_and(|key| key.kind == Kind::Ingress);
         Self::new(
-            if is_dormant { Severity::Warning } else { Severity::Error },
+            if is_dormant || is_about_certificate { Severity::Warning } else { Severity::Error },
             Evidence::Diagnosed(Box::new(diagnosis)),
         )
         .traced(cluster, own)

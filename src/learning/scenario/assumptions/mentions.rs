@@ -4,11 +4,13 @@
 const HOST_KEYS: [&str; 9] =
     ["addr", "broker", "endpoint", "host", "server", "service", "upstream", "uri", "url"];
 /// No request waits for what a key with one of these names.
-const IDLE_KEYS: [&str; 17] = [
+const IDLE_KEYS: [&str; 19] = [
     "allowed",
     "callback",
     "collector",
     "cors",
+    "datadog",
+    "dd_agent",
     "jaeger",
     "metric",
     "no_proxy",

@@ -26,7 +26,7 @@ use crate::failure::{instance_of, is_pod_of_application, workload_of};
 use crate::format::Duration;
 pub use calls::{AssumedCall, OutdatedCall, assumed_calls, outdated_call};
 pub use surroundings::{QUOTA_NAME, address_pool, quota_arguments, supply};
-pub(crate) use surroundings::{quota_manifest, spread_dns};
+pub(crate) use surroundings::{quota_manifest, spread_dns, spread_ingress};
 
 /// Few real servers listen at once. The figure is podlab's own.
 const START_TIME: SimDuration = SimDuration::from_secs(2);

@@ -53,14 +53,19 @@ fn is_dns_misplaced(cluster: &Cluster, dns: &ObjectKey) -> bool {
     cluster.count::<Node>(is_labelled) > 0 && cluster.object(dns).is_some_and(lacks_selector)
 }
 
+pub(crate) fn spread_ingress(cluster: &mut Cluster) -> Result<(), String> {
+    let controller = ObjectKey::new(Kind::Deployment, "ingress-nginx", "ingress-nginx-controller");
+    if cluster.object(&controller).is_some_and(|own| !is_installed(&own)) {
+        kubectl(cluster, &format!("-n ingress-nginx scale {controller} --replicas=3"))?;
+    }
+    Ok(())
+}
+
 /// Neither the DNS nor podlab's ingress controller is left to depend on one machine.
 pub(super) fn spread_add_ons(cluster: &mut Cluster) -> Result<(), String> {
     let before = cluster.now();
     spread_dns(cluster)?;
-    let controller = ObjectKey::new(Kind::Deployment, "ingress-nginx", "ingress-nginx-controller");
-    if cluster.object(&controller).is_some_and(|it| !is_installed(&it)) {
-        kubectl(cluster, &format!("-n ingress-nginx scale {controller} --replicas=3"))?;
-    }
+    spread_ingress(cluster)?;
 
     if cluster.now() > before {
         cluster.run_until(cluster.now() + START_TIME);

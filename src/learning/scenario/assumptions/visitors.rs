@@ -8,12 +8,15 @@ use std::sync::Arc;
 use podlab_cluster::{Cluster, Input, open_entrance, stand_ins};
 use podlab_engine::{SimDuration, Sort, SortedSet};
 use podlab_model::core::{Service, ServicePort};
+use podlab_model::networking::NetworkPolicyIngressRule;
 use podlab_model::resources::pod_limits;
 use podlab_model::{Kind, Object, ObjectKey, Pod};
 use podlab_network::{LoadRoute, LoadSpec, LoadStats, Outcome};
 
 use super::routes::{self, Route};
-use crate::failure::{DATABASE_PORTS, Survey, has_policy, is_database, is_of_application, selects};
+use crate::failure::{
+    DATABASE_PORTS, Survey, is_database, is_of_application, policies_of, selects,
+};
 
 /// Requests per second of each client.
 pub const RATE: u32 = 10;
@@ -26,6 +29,10 @@ const SERVICES_MAX: usize = 5;
 const ROUTES_MAX: usize = 50;
 /// No more ports of one Service are asked for a page.
 const PORTS_MAX: usize = 3;
+/// SMTP, SQL Server, MQTT, ZooKeeper, NATS, AMQP, Cassandra, Kafka and memcached.
+const OTHER_PROTOCOL_PORTS: [i32; 12] =
+    [25, 1433, 1883, 2181, 4222, 5672, 9042, 9092, 9093, 29092, 29093, 11211];
+
 /// Longer than a request may take.
 const WARM_UP: SimDuration = SimDuration::from_secs(5);
 const CONTROLLER_SERVICES: [(&str, &str); 2] = [
@@ -57,6 +64,11 @@ pub fn send_to_application(cluster: &mut Cluster, targets: &[&str], path: Option
     });
     services.stable_sort_by_key(|key| !entrances.contains(key));
     send(cluster, &routes::all(cluster), &services, path);
+    send_to_targets(cluster, targets, path);
+}
+
+/// Adds clients for the Services that lead to these targets, if the application has had no room for them.
+pub fn send_to_targets(cluster: &mut Cluster, targets: &[&str], path: Option<&str>) {
     if cluster.loads().len() < SERVICES_MAX {
         return;
     }
@@ -258,7 +270,9 @@ fn straight_to(
 
     // A stand-in would answer HTTP even on the port of a database.
     let may_speak_http = |port: &&ServicePort| {
-        port.protocol.as_deref() == Some("TCP") && !DATABASE_PORTS.contains(&port.port)
+        port.protocol.as_deref() == Some("TCP")
+            && !DATABASE_PORTS.contains(&port.port)
+            && !OTHER_PROTOCOL_PORTS.contains(&port.port)
     };
     let ports = spec.ports.iter().flatten().filter(may_speak_http).take(PORTS_MAX);
     let ports = Vec::from_iter(ports.filter_map(|port| u16::try_from(port.port).ok()));
@@ -305,7 +319,25 @@ fn pods_behind(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Pod>> {
 
 /// Whether a NetworkPolicy says who may call a Service's Pods.
 fn is_isolated(cluster: &Cluster, key: &ObjectKey) -> bool {
-    pods_behind(cluster, key).iter().any(|pod| has_policy(cluster, pod))
+    let is_closed = |pod: &Arc<Pod>| {
+        let policies = policies_of(cluster, pod);
+        let specs = policies.iter().filter_map(|policy| policy.spec.as_ref());
+        let inbound = Vec::from_iter(
+            specs.filter(|spec| spec.policy_types.iter().flatten().any(|kind| kind == "Ingress")),
+        );
+        let mut rules = inbound.iter().flat_map(|spec| spec.ingress.iter().flatten());
+        !inbound.is_empty() && !rules.any(admits_anybody)
+    };
+    pods_behind(cluster, key).iter().any(is_closed)
+}
+
+fn admits_anybody(rule: &NetworkPolicyIngressRule) -> bool {
+    let peers = rule.from.as_deref().unwrap_or_default();
+    peers.is_empty()
+        || peers
+            .iter()
+            .filter_map(|peer| peer.ip_block.as_ref())
+            .any(|block| block.cidr == "0.0.0.0/0")
 }
 
 impl Visit {

@@ -30,7 +30,7 @@ pub(crate) use database::{DATABASE_PORTS, is_server};
 pub use database::{UnkeptData, host_data_folder, is_database, unkept_data};
 pub use manifest::{budgets_of, hook_lacks_shell};
 pub use need::Need;
-pub(crate) use need::has_policy;
+pub(crate) use need::policies_of;
 pub use plan::{Plan, PlanError};
 pub use repeat::Repeat;
 pub use script::{Progress, Purpose, Script, Starter};

@@ -1,5 +1,7 @@
 //! What a cluster has to have for a failure or a protection.
 
+use std::sync::Arc;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -176,7 +178,14 @@ impl Need {
             Self::NoBudget => budgets_of(cluster, site.pod()?).is_empty(),
             Self::PreStop => has_hook(cluster, site)?,
             Self::NoPreStop => {
-                !has_hook(cluster, site)? && Stopping::of(cluster, site)?.has_room_for_hook()
+                // A Deployment starts the replacement at once, so two servers would share the data.
+                let would_share_data =
+                    site.workload().is_ok_and(|workload| workload.kind() == Kind::Deployment)
+                        && site.claim().is_ok()
+                        && is_database(site.pod()?);
+                !would_share_data
+                    && !has_hook(cluster, site)?
+                    && Stopping::of(cluster, site)?.has_room_for_hook()
             }
             Self::ShortGrace => {
                 !has_hook(cluster, site)? && !Stopping::of(cluster, site)?.has_room_for_hook()
@@ -214,7 +223,7 @@ impl Need {
             Self::StorageClass => super::site::default_class(cluster).is_ok(),
             Self::Quota => site.quota(cluster).is_ok(),
             Self::Policies => cluster.enforces_policies(),
-            Self::NoPolicy => !has_policy(cluster, site.pod()?),
+            Self::NoPolicy => policies_of(cluster, site.pod()?).is_empty(),
             Self::CoreDns => has_add_on("coredns"),
             Self::Metrics => has_add_on("metrics-server"),
             Self::Node => site.node().is_ok(),
@@ -279,12 +288,14 @@ fn has_cpu_cap(cluster: &Cluster, namespace: &str) -> bool {
 }
 
 /// Those that the lab has made itself do not count, so that a failure can be tried against them.
-pub(crate) fn has_policy(cluster: &Cluster, pod: &Pod) -> bool {
-    cluster.all::<NetworkPolicy>().iter().any(|policy| {
+pub(crate) fn policies_of(cluster: &Cluster, pod: &Pod) -> Vec<Arc<NetworkPolicy>> {
+    let mut policies = cluster.all::<NetworkPolicy>();
+    policies.retain(|policy| {
         let selector =
             Selector::from_typed(policy.spec.as_ref().and_then(|it| it.pod_selector.as_ref()));
         policy.metadata.namespace() == pod.metadata.namespace()
             && !policy.metadata.name().starts_with("lab-")
             && selector.is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
-    })
+    });
+    policies
 }

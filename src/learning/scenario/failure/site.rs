@@ -328,7 +328,17 @@ impl Site {
         let namespace = self.pod()?.metadata.namespace();
         let pods = cluster.all::<Pod>();
         let near = pods.iter().filter(|pod| pod.metadata.namespace() == namespace);
-        near.filter(|pod| pod.is_ready() && is_database(pod))
+        // A store of files or a queue keeps data too, but is the second choice.
+        let has_usual_port = |pod: &&Arc<Pod>| {
+            let mut ports =
+                pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
+            ports.any(|port| super::DATABASE_PORTS.contains(&port.container_port))
+        };
+        let stores = near.filter(|pod| pod.is_ready() && is_database(pod));
+        stores
+            .clone()
+            .filter(has_usual_port)
+            .chain(stores)
             .map(|pod| workload_of(pod))
             .filter(|key| matches!(key.kind, Kind::Deployment | Kind::StatefulSet))
             .find_map(|key| cluster.object(&key))

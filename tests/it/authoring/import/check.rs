@@ -85,15 +85,15 @@ fn a_healthy_folder_passes_and_the_report_says_what_is_out_of_reach() {
       nginx, and addresses for LoadBalancers. It has nothing else that is not in your files.
 
     Not checked:
-      No requests were sent through Ingresses, or from one workload to another, except by the programs themselves.
+      No requests were sent to Ingress paths that need a login, or to Services that do not speak HTTP.
       Your files do not define these kinds, so their objects were skipped:
         ServiceMonitor (monitoring.coreos.com/v1)
       podlab cannot fully simulate these images, so placeholders ran instead:
         acme/shop:staging
       A placeholder responds on the ports that its container declares or probes, and passes every probe.
       podlab therefore cannot verify that these images exist, that their commands, ports, probe paths,
-      variables, mounted files, memory limits and permissions are correct, or that they can resolve and
-      reach the Services that they call.
+      variables, mounted files, memory limits and permissions are correct, or that they can reach
+      Services that their settings do not name.
 
     No problems found.
     ");
@@ -118,26 +118,23 @@ fn secrets_labels_and_room_are_not_made_up() {
         "        resources: {requests: {cpu: 100}}\n        ports: [{c",
     );
     insta::assert_snapshot!(problems_in(&[("a.yaml", &secret), ("b.yaml", &label), ("c.yaml", &room)]), @r#"
-    FAIL  service/a
-          service/a has no ready endpoint: none of its 2 Pods is ready.
+    FAIL  deployment/a
           The container a cannot start: its environment needs secret/db, which does not exist.
           deployment/a has spec.template.spec.containers[0].envFrom[0].secretRef.name: "db"
           That value is written in a.yaml, line 13.
           Create secret/db with the content that the application expects. podlab cannot know that content.
-    FAIL  service/b
-          service/b has no ready endpoint: none of its 2 Pods is ready.
+    FAIL  deployment/b
           The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it.
           The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 node(s) didn't match Pod's node affinity/selector.
           deployment/b has spec.template.spec.nodeSelector.disk: "ssd"
           That value is written in b.yaml, line 10.
           Label node-1 with disk=ssd, if those labels really describe the node.
-    FAIL  service/c
-          service/c has no ready endpoint: none of its 2 Pods is ready.
+    FAIL  deployment/c
           The Pod is Pending: it requests 100 cpu, and the largest node that it may use has only 4 in total.
           The scheduler says: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu.
           deployment/c has spec.template.spec.containers[0].resources.requests.cpu: "100"
           That value is written in c.yaml, line 13.
-          Request 3750m cpu, if that is enough for the program.
+          Request 3650m cpu, if that is enough for the program.
     --    deployment/a is not healthy to begin with
     --    deployment/b is not healthy to begin with
     --    deployment/c is not healthy to begin with
@@ -167,6 +164,9 @@ spec: {hard: {pods: 2}}
             1 | apiVersion: extensions/v1beta1
           old.yaml, line 1: The API does not accept "spec". Invalid value: null: either `defaultBackend` or `rules` must be specified
             1 | apiVersion: extensions/v1beta1
+    warn  resourcequota/pods
+          resourcequota/pods is not blocking any workload. In use: pods 2/2.
+          The quota for pods is used up: the next request for it is rejected.
     FAIL  deployment/shop
           error: timed out waiting for the condition
           deployment/shop is rolling out, with 0 of 2 new Pods ready. 2 old Pods are still serving.
@@ -222,10 +222,12 @@ fn the_sandbox_of_a_folder_says_what_is_unwell_and_makes_things_up_only_if_asked
     Type shell and kubectl commands, or `help`. When the lesson mentions a key such as w, type `keys w`.
     podlab applied the manifests in app to an empty cluster, unmodified. The files are in your home folder, and stay in sync with the changes that you make in your own editor.
     This is not working:
-    pod/shop-7bdc97b474-8dz6g: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it. service/shop has no ready endpoint: none of its 2 Pods is ready.
-    why service/shop
+    pod/shop-7bdc97b474-8dz6g: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it. deployment/shop has 0 of 2 Pods ready.
+    why deployment/shop
     If your real cluster has something that is missing here, such as a Secret or a node label, create it. Or start podlab with `--make-up` to generate what is missing.
     `objects` lists what you can break, and `select NAME` shows its numbered actions. `headline` and `chart` describe the result.
+    Status: 2 shop Pods cannot be scheduled, so shop has no ready Pod. shop.yaml:10: The Pod is Pending: its nodeSelector asks for the label disk=ssd, and no node has it
+    FailedScheduling: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 node(s) didn't match Pod's node affinity/selector.
     ");
 
     let (_, printed) = podlab(data.path(), "play --plain --from app --make-up");

@@ -197,10 +197,10 @@ fn guesses_about_images_are_warnings() {
     ];
     assert_snapshot!(problems(&text.concat()), @"
     exit 0
-    warning service/port: target-port-closed, a guess about ports
+    warning deployment/templates: probe-wrong-port, a guess about program
     warning deployment/memory: oom-needs-more, a guess about memory
     warning deployment/script: container-crashes, a guess about program
-    warning deployment/templates: probe-wrong-port, a guess about program
+    warning service/port: target-port-closed, a guess about ports
     ");
 }
 
@@ -215,10 +215,10 @@ fn a_guess_hides_no_error_and_what_podlab_runs_in_full_is_no_guess() {
     ];
     assert_snapshot!(problems(&text.concat()), @"
     exit 1
-    error deployment/hidden: image-tag-missing, a guess about existence
-    error deployment/name: probe-port-name
     error deployment/path: probe-status
+    error deployment/name: probe-port-name
     error deployment/slip: image-repository-missing
+    warning deployment/hidden: image-tag-missing, a guess about existence
     error deployment/hidden: reads-missing-object
     ");
 }

@@ -33,10 +33,16 @@ fn an_error_in_a_secret_does_not_quote_its_value() {
         "stringData:\n  a: *MARKER",
         "stringData:\n  a: !!int MARKER",
         "stringData:\n  a:MARKER",
-        "stringData: {a: x,MARKER!}",
     ] {
         assert_no_value(&failed_run(&[("app/secret.yaml", &format!("{SECRET}{data}\n"))]));
     }
+
+    // The comma makes the rest of the value a key without a value, which `kubectl apply` drops.
+    let folder =
+        folder_with(&[("app/secret.yaml", &format!("{SECRET}stringData: {{a: x,MARKER!}}\n"))]);
+    let (code, output) = podlab(folder.path(), "run app --report r.html");
+    assert_eq!(code, 0, "{output}");
+    assert_no_value(&[output, fs::read_to_string(folder.path().join("r.html")).unwrap()]);
 }
 
 #[slow]

@@ -127,6 +127,9 @@ impl Visit<'_> {
             return Some(Failure::at(Symptom::Tls, self.pod.clone(), verdict));
         }
 
+        if !self.walk.checks_certificates {
+            return None;
+        }
         let served =
             tls::certificate_problem(cluster, &self.pod, &self.balancer.certificate(host), host)?;
         let (subject, verdict) = self.certificate_source().unwrap_or((self.pod.clone(), served));
@@ -220,6 +223,7 @@ impl Visit<'_> {
             patience: self.walk.patience.min(upstream.read_timeout),
             proxies: self.walk.proxies + 1,
             asks_servers: self.walk.asks_servers,
+            checks_certificates: self.walk.checks_certificates,
         };
         match onward.to_addresses(&upstream.endpoints) {
             Ok(arrival) => Ok(Arrival { services: self.services(), ..arrival }),

@@ -80,6 +80,7 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, name: &Arc<str>) -> Verdi
         patience: spec.timeout,
         proxies: 0,
         asks_servers: has_failed,
+        checks_certificates: spec.route.is_none(),
     };
     let walked = walk.to_host(&spec.host, spec.port);
 

@@ -122,6 +122,21 @@ pub(super) fn isolating(
     policies
 }
 
+/// The Pods of a Job or a CronJob exist only for a while.
+fn selects_job(cluster: &Cluster, namespace: &str, selector: &Selector) -> bool {
+    let places =
+        [(Kind::Job, "/spec/template"), (Kind::CronJob, "/spec/jobTemplate/spec/template")];
+    places.into_iter().any(|(kind, template)| {
+        let mut own = cluster.objects(kind).into_iter().filter(|job| job.namespace() == namespace);
+        own.any(|job| {
+            let labels = job.to_value().pointer(&format!("{template}/metadata/labels")).cloned();
+            labels
+                .and_then(|labels| podlab_model::from_value::<Labels>(labels).ok())
+                .is_some_and(|labels| selector.matches(&labels))
+        })
+    })
+}
+
 pub(super) fn examine(cluster: &Cluster, object: &Object) -> Verdict {
     let policy = object.get::<NetworkPolicy>().expect("only NetworkPolicies come here");
     let key = object.key();
@@ -138,7 +153,9 @@ pub(super) fn examine(cluster: &Cluster, object: &Object) -> Verdict {
         selector.as_ref().map(|it| pods_matching(cluster, &key.namespace, it)).unwrap_or_default();
     // A policy for a whole namespace, or for a workload, may be there before the Pods.
     let is_early = selector.is_some_and(|selector| {
-        selector.is_empty() || selector::workload_for(cluster, &key.namespace, &selector).is_some()
+        selector.is_empty()
+            || selector::workload_for(cluster, &key.namespace, &selector).is_some()
+            || selects_job(cluster, &key.namespace, &selector)
     });
     if pods.is_empty() && !is_early {
         return selects_nothing(cluster, key, &typed);

@@ -43,8 +43,15 @@ pub(in crate::diagnosis) fn examine(cluster: &Cluster, source: &Source, url: &st
     };
 
     let request = bare.is_none().then(|| http_request(&client, &target));
-    let walk =
-        Walk { cluster, client, request, patience: PATIENCE, proxies: 0, asks_servers: true };
+    let walk = Walk {
+        cluster,
+        client,
+        request,
+        patience: PATIENCE,
+        proxies: 0,
+        asks_servers: true,
+        checks_certificates: true,
+    };
     let own = cluster.last_failed_request().filter(|last| last.url == url && last.from == *source);
     let walked = match own.and_then(|last| last.address) {
         Some(address) => walk.to_address(address, target.port),

@@ -29,6 +29,8 @@ pub(super) struct Walk<'a> {
     pub(super) proxies: u8,
     /// Whether the servers are asked too, which takes a copy of the cluster.
     pub(super) asks_servers: bool,
+    /// The clients that podlab derives from manifests accept any certificate, like `curl -k`.
+    pub(super) checks_certificates: bool,
 }
 
 /// What the client sees of a failure.

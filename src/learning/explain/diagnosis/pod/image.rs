@@ -181,7 +181,11 @@ impl<'c> Wanted<'c> {
         let catalogue = self.member.site.machine().catalogue();
         let name = reference.name();
         let tag = reference.tag.clone().unwrap_or_default();
-        let is_certain = podlab_machine::image::stand_in::is_official(&name);
+        // podlab knows the official images, but not their oldest versions.
+        let major = |tag: &str| tag.split(['.', '-']).next()?.parse::<u32>().ok();
+        let oldest = catalogue.listed_tags(&name).filter_map(major).min();
+        let is_ancient = major(&tag).zip(oldest).is_some_and(|(own, oldest)| own < oldest);
+        let is_certain = podlab_machine::image::stand_in::is_official(&name) && !is_ancient;
         let guess =
             (!is_certain).then(|| Guess { image: self.image.clone(), about: Aspect::Existence });
         if catalogue.has_repository(&name) {
