@@ -156,7 +156,8 @@ function show(request: Request, response: Response) {
   language.value = response.language;
   lessonLanguage.value = response.lessonLanguage ?? undefined;
   if (response.error) notify(response.error);
-  waiting.value = replayPercent === null ? null : { percent: replayPercent, isForDownload: false };
+  waiting.value =
+    replayPercent === null ? null : { percent: replayPercent, isForDownload: false, offersFreshStart: response.offersFreshStart };
 
   const course = changes.catalogue?.cover ?? parts.catalogue.value?.cover ?? publishedCover;
   const tabTitle = title === null ? (course?.title ?? text("title")) : `${title} · ${course?.title ?? "podlab"}`;

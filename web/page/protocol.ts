@@ -296,6 +296,7 @@ export type DeskPerson = {
 export type Dialog = {
   buttons: Button[];
   filter: string | null;
+  listing: Remark[];
   remarks: Remark[];
   rows: DialogRow[];
   title: string;
@@ -467,11 +468,11 @@ export type Key =
   | "fault"
   | "undo"
   | "redo"
-  | "repair"
+  | "survive"
   | "runAgain"
   | "saveRun"
   | "saveReport"
-  | "editExperiment"
+  | "fixFile"
   | "lesson"
   | "describe"
   | "logs"
@@ -782,6 +783,7 @@ export type Response = {
   language: string;
   lesson: string | null;
   lessonLanguage: string | null;
+  offersFreshStart: boolean;
   progress: string | null;
   replacedAttempts: Record<string, string>;
   replayPercent: number | null;

@@ -41,7 +41,7 @@ export const isSilent = signal(false);
 /** Whether the learner is warned that Safari deletes their progress. */
 export const warnsOfSafari = signal(false);
 /** While the learner waits for the download of the module or for a replay: how far that is, if that is known. */
-export const waiting = signal<{ percent?: number; isForDownload: boolean } | null>(null);
+export const waiting = signal<{ percent?: number; isForDownload: boolean; offersFreshStart?: boolean } | null>(null);
 
 export function apply({ lines, ...changed }: Changes) {
   batch(() => {

@@ -117,6 +117,7 @@ const TEXTS = {
   light: ["Light colours", "淺色", "浅色"],
   downloading: ["Downloading the simulator", "正在下載模擬器", "正在下载模拟器"],
   loading: ["Loading the cluster", "正在載入叢集", "正在加载集群"],
+  startOver: ["Start over", "重新開始", "重新开始"],
   terminalLabel: [
     "Terminal. With a screen reader, press shift-tab and go back to the web view.",
     "終端機。使用螢幕閱讀器時，請按 shift 加 tab，回到網頁檢視。",

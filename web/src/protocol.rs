@@ -173,6 +173,8 @@ pub(crate) struct Response {
     pub(crate) is_running: bool,
     pub(crate) is_calm: bool,
     pub(crate) replay_percent: Option<u64>,
+    /// Whether the replay is so long that starting over is offered.
+    pub(crate) offers_fresh_start: bool,
     /// The name of the open scenario.
     pub(crate) lesson: Option<String>,
     pub(crate) title: Option<String>,

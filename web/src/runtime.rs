@@ -114,6 +114,7 @@ impl Runtime {
             is_loading: self.app.is_loading(),
             is_viewing: self.app.is_viewing(),
             replay_percent: self.app.loading_percent(),
+            offers_fresh_start: self.app.offers_fresh_start(),
             lesson: scenario.as_ref().map(|scenario| scenario.name().to_owned()),
             title: title.map(|title| wanted.read(title).to_owned()),
             lesson_language: title.map(|title| wanted.shown(title).to_string()),

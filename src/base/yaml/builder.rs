@@ -332,13 +332,7 @@ impl<'t, 'r> Builder<'t, 'r> {
     }
 
     fn position(&self, marker: &Marker) -> Place {
-        // The parser counts lines from 1 and columns from 0; a `Place` counts both from 1.
-        let relative = Place {
-            line: marker.line().max(1),
-            column: marker.col() + 1,
-            offset: marker.byte_offset().unwrap_or_default(),
-        };
-        self.start.plus(relative)
+        self.start.plus(place_of(marker))
     }
 
     fn source(&self, span: Span) -> &'t str {
@@ -457,4 +451,13 @@ fn merge(
         );
     }
     Ok(())
+}
+
+pub(super) fn place_of(marker: &Marker) -> Place {
+    // The parser counts lines from 1 and columns from 0; a `Place` counts both from 1.
+    Place {
+        line: marker.line().max(1),
+        column: marker.col() + 1,
+        offset: marker.byte_offset().unwrap_or_default(),
+    }
 }

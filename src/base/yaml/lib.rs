@@ -26,6 +26,7 @@ pub mod json_error;
 pub mod kyaml;
 pub mod limits;
 mod loss;
+mod oversize;
 pub mod plain;
 mod resolve;
 pub mod span;
@@ -139,6 +140,7 @@ impl Reader {
 
     fn documents(&mut self, text: &str, fallback: Fallback) -> Result<Vec<Document>, ReadError> {
         self.budget.spend(Size::of_bytes(text.len()), Place::START)?;
+        oversize::check(text)?;
 
         if text.trim_start().starts_with('{') {
             json::read(text, fallback, self)

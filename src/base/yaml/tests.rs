@@ -344,3 +344,13 @@ fn columns_count_the_indentation_of_a_flow_document() {
         assert_eq!(places[1], Place { line: 2, column: 6, offset: 17 }, "{text}");
     }
 }
+
+#[test]
+fn too_many_values_are_refused_with_their_line_but_commas_in_a_text_are_not() {
+    let values = "1,".repeat(crate::limits::DOCUMENT_VALUES);
+    for (start, line) in [("", 2), ("---\n", 3), ("", 2)] {
+        let error = read("f", &format!("{start}a: b\nc: [{values}1]")).unwrap_err();
+        assert!(error.is_too_large() && error.place.line == line, "{error}");
+    }
+    assert!(read("f", &format!("a: '{values}'")).is_ok());
+}

@@ -172,7 +172,9 @@ where
                 {
                     burst.push(event);
                 }
-                if progress_line::during(app.language(), || app.on_burst(burst)).1 {
+                let began = now();
+                let is_late = || now().duration_since(began) > FRAME;
+                if progress_line::during(app.language(), || app.on_burst_until(burst, &is_late)).1 {
                     forget_screen(terminal)?;
                 }
                 if let Some(text) = app.take_copied() {

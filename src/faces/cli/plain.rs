@@ -94,6 +94,12 @@ impl LinePlayer<'_> {
         let blocks = self.plain.enter(self.app, line);
         self.print(&blocks)?;
 
+        while !signals::is_ending()
+            && let Some(blocks) = self.plain.continue_survival(self.app)
+        {
+            self.print(&blocks)?;
+        }
+
         let mut ticks = 0;
         while ticks < ticks_max {
             if let Some(text) = self.app.edited_text() {
@@ -115,7 +121,10 @@ impl LinePlayer<'_> {
     }
 
     fn tick(&mut self, micros: u64) -> io::Result<()> {
-        // A saved attempt is replayed to its end before anything is printed.
+        if self.app.offers_fresh_start() {
+            self.print(&[Block::Text(self.app.locale.text("attempt-fresh-start-plain"))])?;
+        }
+        // A saved attempt is replayed to its end before anything else is printed.
         while self.app.loading_percent().is_some() && !signals::is_ending() {
             self.app.tick(0);
         }

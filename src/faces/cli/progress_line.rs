@@ -28,6 +28,11 @@ pub(crate) enum Doing {
         number: usize,
         count: usize,
     },
+    Testing {
+        language: Language,
+        done: usize,
+        count: usize,
+    },
 }
 
 struct Work {
@@ -92,6 +97,13 @@ impl Progress {
     }
 }
 
+/// Changes what the line says, if there is one.
+pub(crate) fn say(doing: Doing) {
+    if let Some(work) = &mut state().work {
+        work.doing = doing;
+    }
+}
+
 impl Drop for Progress {
     fn drop(&mut self) {
         if let Some(mut work) = state().work.take() {
@@ -136,6 +148,8 @@ impl Work {
             Doing::Simulating(language) => {
                 Locale::new(language).with("said-busy", &[("seconds", seconds.into())])
             }
+            Doing::Testing { language, done, count } => Locale::new(language)
+                .with("survival-progress", &[("done", done.into()), ("all", count.into())]),
             Doing::Scenario { number, count } => {
                 format!("Scenario {number} of {count}: {seconds}s")
             }

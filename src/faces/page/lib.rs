@@ -263,6 +263,9 @@ impl Page {
             WebCommand::Search { words } => words.trim().clone_into(&mut self.search),
             // A replay takes no input, but the page may change its size meanwhile.
             WebCommand::Resize(sizes) => self.sizes = sizes,
+            WebCommand::StartOver { .. } if app.loading.is_some() => {
+                app.start_over_instead_of_loading()
+            }
             _ if app.loading.is_some() => {}
             WebCommand::Run { line, node } => self.queue.push(app, line, node),
             WebCommand::Editor { action } => {

@@ -202,7 +202,9 @@ impl PlainMode {
         let is_survive = command == Command::Survive;
         let mut blocks = dashboard::perform(app, command);
         if is_survive && app.workspace.sight().view != before.view {
-            return dashboard::survival(app);
+            dashboard::begin_survival(app);
+            self.printed_survival_rows = Some(0);
+            return Vec::new();
         }
 
         if app.workspace.sight().view != before.view || app.workspace.front().is_overlay() {

@@ -10,6 +10,7 @@ use podlab_app::plain::block::Block;
 use podlab_app::plain::dashboard as sentences;
 use podlab_app::plain::history::PrintedHistory;
 use podlab_app::screen::survival;
+use podlab_app::state::lab::survival::Fix;
 use podlab_app::view_name::View;
 use podlab_model::ObjectKey;
 
@@ -199,21 +200,24 @@ fn finish_skip(app: &mut App) {
     app.in_session(|active| active.with_lab(|lab, session| lab.finish_measuring(session)));
 }
 
-/// Waits for all results, since no table can fill here.
-pub(crate) fn survival(app: &mut App) -> Vec<Block> {
-    while app.active.as_ref().is_some_and(|active| active.view().lab.is_testing_survival()) {
-        app.work();
-    }
+/// No table can fill here, so each row is finished before the next, and then printed.
+pub(crate) fn begin_survival(app: &mut App) {
     app.update(Command::View(View::Lesson));
+    app.in_session(|active| {
+        active.with_lab(|lab, _| lab.survival.iter_mut().for_each(|own| own.is_row_by_row = true))
+    });
+}
 
+/// The finished rows from this one on, and the sum once there are no others.
+pub(crate) fn survival_rows(app: &App, first: usize) -> (Vec<Block>, Option<Block>) {
     let context = app.context();
     let Some(all) = context.active.and_then(|active| active.view().lab.survival.as_ref()) else {
-        return Vec::new();
+        return (Vec::new(), None);
     };
-    let rows = all.rows.iter().filter_map(|row| survival::sentences(&context, row));
-    let rows = rows.chain([vec![survival::progress(&context, all)]]);
-    rows.map(|sentences| {
+
+    let finished = all.rows.iter().skip(first).take_while(|row| !matches!(row.fix, Fix::Testing));
+    let rows = finished.map_while(|row| survival::sentences(&context, row)).map(|sentences| {
         Block::Text(Vec::from_iter(sentences.into_iter().map(|sentence| sentence.text)).join(" "))
-    })
-    .collect()
+    });
+    (rows.collect(), all.is_complete().then(|| Block::Text(survival::progress(&context, all).text)))
 }

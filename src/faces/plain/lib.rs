@@ -47,6 +47,8 @@ pub struct PlainMode {
     printed_limits: usize,
     /// The call of `save` or for a download whose question is printed.
     printed_question: Option<u64>,
+    /// `None` unless `survive` is under way.
+    printed_survival_rows: Option<usize>,
 }
 
 /// How far the commands of a version 1 attempt have been printed.
@@ -126,6 +128,19 @@ impl PlainMode {
         }
         self.printed_limits = limits.len();
         blocks
+    }
+
+    /// Goes on with `survive`, and returns its new rows. `None` when there is nothing to wait for.
+    pub fn continue_survival(&mut self, app: &mut App) -> Option<Vec<Block>> {
+        let printed = self.printed_survival_rows.take()?;
+        app.work();
+
+        let (mut blocks, sum) = dashboard::survival_rows(app, printed);
+        let is_testing =
+            app.active.as_ref().is_some_and(|active| active.view().lab.is_testing_survival());
+        self.printed_survival_rows = is_testing.then_some(printed + blocks.len());
+        blocks.extend(sum);
+        Some(blocks)
     }
 
     fn new_unmet(&mut self, context: &Context<'_>, lesson: &Lesson) -> Vec<Block> {

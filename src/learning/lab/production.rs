@@ -1,6 +1,6 @@
 //! What happens to any application in production, tried on each of its workloads.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use podlab_cluster::Cluster;
 use podlab_engine::SimDuration;
@@ -33,23 +33,54 @@ pub fn workloads(cluster: &Cluster) -> Vec<ObjectKey> {
     .collect()
 }
 
-/// The account of each of [`FAILURES`] for one workload. Visitors ask for `path` if it answers them.
-pub fn try_all(
-    scenario: &Arc<Scenario>,
-    cluster: &Cluster,
-    workload: &ObjectKey,
-    path: Option<&str>,
-) -> [Result<Account, LabError>; 4] {
-    let name = format!("{}/{workload}", workload.namespace);
-    let in_application = with_visitors(cluster, Some(&name), path);
-    FAILURES.map(|failure| {
-        let mut test = Test::new(scenario, cluster, &in_application, workload, failure, path)?;
-        loop {
-            if let Some(account) = test.advance(u64::MAX)? {
-                return Ok(account);
-            }
+/// What all tests of one application start from. Each setup is made once, by the first test that needs it.
+pub struct Testbed {
+    scenario: Arc<Scenario>,
+    cluster: Cluster,
+    /// Visitors ask for it if it answers them.
+    path: Option<String>,
+    visited: OnceLock<Cluster>,
+    /// The latest workload's. Its tests follow each other.
+    aimed: Mutex<Option<(ObjectKey, Arc<OnceLock<Cluster>>)>>,
+}
+
+impl Testbed {
+    #[must_use]
+    pub fn new(scenario: &Arc<Scenario>, cluster: &Cluster, path: Option<&str>) -> Self {
+        Self {
+            scenario: Arc::clone(scenario),
+            cluster: cluster.clone(),
+            path: path.map(str::to_owned),
+            visited: OnceLock::new(),
+            aimed: Mutex::default(),
         }
-    })
+    }
+
+    /// # Errors
+    /// When the failure cannot happen to the workload.
+    pub fn test(&self, workload: &ObjectKey, failure: &str) -> Result<Test, LabError> {
+        let path = self.path.as_deref();
+        let setup = self.setup_for(workload);
+        let in_application = setup.get_or_init(|| {
+            let mut copy =
+                self.visited.get_or_init(|| with_visitors(&self.cluster, None, path)).clone();
+            if self.cluster.loads().is_empty() {
+                visitors::send_to_targets(
+                    &mut copy,
+                    &[&format!("{}/{workload}", workload.namespace)],
+                    path,
+                );
+            }
+            copy
+        });
+        Test::new(&self.scenario, &self.cluster, in_application, workload, failure, path)
+    }
+
+    fn setup_for(&self, workload: &ObjectKey) -> Arc<OnceLock<Cluster>> {
+        let mut aimed = self.aimed.lock().unwrap_or_else(PoisonError::into_inner);
+        aimed.take_if(|(other, _)| other != workload);
+        Arc::clone(&aimed.get_or_insert_with(|| (workload.clone(), Arc::default())).1)
+    }
 }
 
 /// One of [`FAILURES`] on one workload, at several instants.
@@ -71,10 +102,7 @@ enum Stage {
 
 impl Test {
     /// `in_application` is `cluster` with the visitors for this workload.
-    ///
-    /// # Errors
-    /// When the failure cannot happen to the workload.
-    pub fn new(
+    fn new(
         scenario: &Arc<Scenario>,
         cluster: &Cluster,
         in_application: &Cluster,
@@ -128,6 +156,16 @@ impl Test {
         }
     }
 
+    /// # Errors
+    /// When the failure did not happen.
+    pub fn finish(mut self) -> Result<Account, LabError> {
+        loop {
+            if let Some(account) = self.advance(u64::MAX)? {
+                return Ok(account);
+            }
+        }
+    }
+
     fn series(&self) -> Series {
         let alone = self.alone.clone();
         let is_harmful = move |run: &Programme| {
@@ -142,7 +180,19 @@ impl Test {
     /// The tests of the fixes for the account with which it has ended.
     #[must_use]
     pub fn comparison(&self, account: &Account) -> Comparison {
-        Comparison::new(Arc::clone(&self.scenario), &self.cluster, Arc::clone(&self.plan), account)
+        // The trials count the harm to a failed node's other workloads too, so those need fixes as well.
+        let whole = match &self.stage {
+            Stage::Others(series) => {
+                series.result().and_then(|runs| runs.ok()?.last()?.only_account().ok())
+            }
+            Stage::First(_) => None,
+        };
+        Comparison::new(
+            Arc::clone(&self.scenario),
+            &self.cluster,
+            Arc::clone(&self.plan),
+            whole.unwrap_or(account),
+        )
     }
 }
 

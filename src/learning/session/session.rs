@@ -366,6 +366,14 @@ impl Session {
         if matches!(input, Input::Keys { .. } | Input::TerminalSize { .. } | Input::Script(_)) {
             self.copy_files_to_workstation();
         }
+
+        let may_act = match &input {
+            Input::Keys { bytes, .. } => bytes.contains(&b'\r'),
+            other => matches!(other, Input::Script(_) | Input::Fault(_)),
+        };
+        if may_act && self.checkpoints.is_due_before_action(self.cluster.now()) {
+            self.checkpoint();
+        }
         self.journal_and_apply(input);
     }
 

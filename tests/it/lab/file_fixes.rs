@@ -19,7 +19,7 @@ fn only_the_corrected_line_changes_however_the_file_was_saved() {
         |text: &str| format!("\u{feff}{}", text.trim_end().replace('\n', "\r\n")).into_bytes();
     let utf16 =
         |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let savers: [&dyn Fn(&str) -> Vec<u8>; 3] = [&as_it_is, &windows, &utf16];
+    let savers: [fn(&str) -> Vec<u8>; 3] = [as_it_is, windows, utf16];
 
     for save in savers {
         let folder = folder_with("app.yaml", "");
@@ -136,4 +136,14 @@ fn the_table_has_a_cause_and_a_fix_and_a_row_plays_its_failure() {
         app.work();
     }
     assert_eq!(app.active.as_ref().unwrap().view().lab.plan().unwrap().failure.name, "sigterm");
+}
+
+#[slow]
+#[test]
+fn plain_mode_prints_each_row_of_survive_once_and_then_reads_on() {
+    let web = Vec::from_iter(SHOP.split("---\n").take(4)).join("---\n");
+    let printed =
+        typed(folder_with("app.yaml", &web).path(), "lab app.yaml", &["survive", "echo the end"]);
+    assert_eq!(printed.matches("deployment/web, a ").count(), 4, "{printed}");
+    assert!(printed.contains("of 4 failures") && printed.ends_with("the end"), "{printed}");
 }

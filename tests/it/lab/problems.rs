@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_app::dashboard::scene::Scene;
 use podlab_app::dashboard::status::{Severity, Status};
 use podlab_import::as_written::{Machines, Ways};
+use podlab_model::Meta;
 use podlab_tui::TerminalApp;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
@@ -242,4 +243,76 @@ fn an_outage_does_not_explain_what_was_broken_before_it() {
     let (_, last) = output.rsplit_once("etcd has no quorum").unwrap();
     assert!(!last.starts_with(", so API reads and writes fail, so"), "{last}");
     assert_prints(last, &["FailedScheduling", "exceeded quota"]);
+}
+
+#[slow]
+#[test]
+fn what_only_may_fail_is_a_warning() {
+    let rewrite =
+        "metadata: {name: shop, annotations: {nginx.ingress.kubernetes.io/rewrite-target: /}}";
+    for change in [
+        ("metadata: {name: shop}", rewrite, ""),
+        ("  rules:\n", "  tls: [{hosts: [shop.test], secretName: absent}]\n  rules:\n", ""),
+        ("image: shop/api:1", "image: <ACCOUNT>.example.com/api:1", ""),
+    ] {
+        let severities =
+            Vec::from_iter(in_run(&with(&[change])).into_iter().map(|(severity, _)| severity));
+        assert_eq!(severities, ["warning"], "{}", change.1);
+    }
+}
+
+#[slow]
+#[test]
+fn podlabs_ingress_controller_does_not_depend_on_one_node() {
+    let app = lab_of(SHOP);
+    let pods = app.session().unwrap().cluster().all::<podlab_model::Pod>();
+    let controllers = pods.iter().filter(|pod| {
+        pod.metadata.name().starts_with("ingress-nginx-controller") && pod.is_ready()
+    });
+    assert_eq!(BTreeSet::from_iter(controllers.map(|pod| pod.node())).len(), 3);
+}
+
+#[slow]
+#[test]
+fn a_policy_that_admits_anybody_does_not_keep_clients_away() {
+    let sent = |rules: &str| {
+        let (without_ingress, _) = SHOP.rsplit_once("---").unwrap();
+        let text = format!(
+            "{without_ingress}---\n{{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {{name: door}}, spec: {{podSelector: {{}}, ingress: [{rules}]}}}}"
+        );
+        !lab_of(&text).session().unwrap().cluster().loads().is_empty()
+    };
+    assert!(sent("{ports: [{port: 80}]}") && !sent("{from: [{podSelector: {}}]}"));
+}
+
+#[slow]
+#[test]
+fn break_all_prints_each_row_when_it_is_known() {
+    /// What had been written at each flush.
+    #[derive(Default)]
+    struct Pipe(String, Vec<String>);
+    impl std::io::Write for Pipe {
+        fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
+            self.0 += str::from_utf8(bytes).unwrap();
+            Ok(bytes.len())
+        }
+        fn flush(&mut self) -> std::io::Result<()> {
+            self.1.push(self.0.clone());
+            Ok(())
+        }
+    }
+
+    let (folder, mut pipe) = (folder_with("app.yaml", SHOP), Pipe::default());
+    let words = ["podlab", "break", "--all", "--from"].map(Into::into);
+    let code = podlab_cli::main(
+        words.into_iter().chain([folder.path().join("app.yaml").into()]),
+        &mut pipe,
+        &mut std::io::sink(),
+    );
+    let rows = BTreeSet::from_iter(
+        pipe.1
+            .iter()
+            .map(|text| text.lines().filter(|line| line.starts_with("deployment/")).count()),
+    );
+    assert_eq!((code, rows), (0, BTreeSet::from([0, 1, 2, 3])));
 }

@@ -92,11 +92,16 @@ function NotSaved() {
 
 function Progress() {
   if (!waiting.value || joinForm.value) return null;
-  const { percent, isForDownload } = waiting.value;
+  const { percent, isForDownload, offersFreshStart } = waiting.value;
   return (
     <label id="loading" class="toast">
       {text(isForDownload && (percent ?? 0) < 100 ? "downloading" : "loading")}
       <progress key={percent === undefined} max={100} value={percent} />
+      {offersFreshStart && (
+        <button type="button" class="button" onClick={() => perform({ do: "startOver", name: "" })}>
+          {text("startOver")}
+        </button>
+      )}
     </label>
   );
 }

@@ -17,8 +17,9 @@ pub struct Load {
     connections: Vec<Option<Connection>>,
     cached_address: Option<(IpAddr, SimTime)>,
     total: LoadStats,
-    /// Counts per second of simulated time, by the second in which the request was sent.
-    seconds: SortedMap<u64, LoadStats>,
+    /// Counts by the minute and the second in which the request was sent. Copies of the cluster share
+    /// the minutes that are over.
+    minutes: SortedMap<u64, Arc<SortedMap<u64, LoadStats>>>,
     latency: Latency,
     /// How many good answers have taken each number of milliseconds, rounded up.
     answer_times: SortedMap<u64, u64>,
@@ -66,7 +67,7 @@ impl Load {
             in_flight: SortedMap::new(),
             cached_address: None,
             total: LoadStats::default(),
-            seconds: SortedMap::new(),
+            minutes: SortedMap::new(),
             latency: Latency::default(),
             answer_times: SortedMap::new(),
             throttled: 0,
@@ -137,7 +138,11 @@ impl Load {
         // A request counts once, in the second of its first attempt.
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
-        self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);
+        let second = attempt.first_sent_at.as_secs();
+        Arc::make_mut(self.minutes.entry(second / 60).or_default())
+            .entry(second)
+            .or_default()
+            .count(outcome, weight);
         if outcome.is_response() && outcome != Outcome::AssumedCall {
             self.latency.record(now.since(attempt.first_sent_at), weight);
         }
@@ -202,14 +207,18 @@ impl Load {
 
     /// Counts by second of sending, oldest first.
     pub fn seconds(&self) -> impl DoubleEndedIterator<Item = (u64, LoadStats)> {
-        self.seconds.iter().map(|(second, stats)| (*second, *stats))
+        self.minutes
+            .values()
+            .flat_map(|minute| minute.iter())
+            .map(|(second, stats)| (*second, *stats))
     }
 
     /// Counts of the requests sent from `since` on.
     #[must_use]
     pub fn since(&self, since: SimTime) -> LoadStats {
         let mut sum = LoadStats::default();
-        for (_, stats) in self.seconds.range(since.as_secs()..) {
+        let minutes = self.minutes.range(since.as_secs() / 60..);
+        for (_, stats) in minutes.flat_map(|(_, minute)| minute.range(since.as_secs()..)) {
             sum.add(stats);
         }
         sum

@@ -1,6 +1,6 @@
 //! `podlab break --all`: one table of what each workload survives.
 
-use std::io::Write;
+use std::io::{self, Write};
 
 use podlab_app::locale::Locale;
 use podlab_app::outcome::report::Sentence;
@@ -12,7 +12,7 @@ use podlab_app::private_values::PrivateValues;
 use podlab_app::symbols::Meaning;
 use podlab_app::text::{fit, width};
 use podlab_engine::SortedSet;
-use podlab_lab::production::{self, FAILURES, RATE};
+use podlab_lab::production::{self, FAILURES, RATE, Testbed};
 use podlab_lab::{Account, LabError};
 use podlab_model::ObjectKey;
 use serde_json::{Value, json};
@@ -23,6 +23,7 @@ use super::{Break, Stage, threads};
 use crate::args::Format;
 use crate::console::Console;
 use crate::failure::Failure;
+use crate::progress_line::{self, Doing};
 
 const CELL_COLUMNS: usize = 18;
 
@@ -38,46 +39,53 @@ pub(super) fn print(
     let Some(first) = workloads.first() else {
         return Err(Failure::input("there is no Deployment, StatefulSet or DaemonSet to break"));
     };
-    let path = args.path.as_deref();
-    let mut results = vec![None; workloads.len()];
-    threads::for_each(workloads.iter().zip(&mut results), |(workload, row)| {
-        *row = Some(production::try_all(&stage.scenario, &stage.cluster, workload, path));
-    })?;
-    let rows = workloads.iter().zip(results.into_iter().flatten());
     let assumed = assumptions::sentences(locale, &stage.cluster);
+    let names = workloads.iter().map(|it| name(it).len()).max().unwrap_or(0);
+    let is_text = args.output != Format::Json;
+    if is_text {
+        print_head(assumed.clone(), names, locale, out)?;
+    }
+
+    let testbed = Testbed::new(&stage.scenario, &stage.cluster, args.path.as_deref());
+    let tests = Vec::from_iter(
+        workloads.iter().flat_map(|workload| FAILURES.map(|failure| (workload, failure))),
+    );
+    let mut results = Vec::new();
+    let count_done = |done| {
+        progress_line::say(Doing::Testing { language: locale.language(), done, count: tests.len() })
+    };
+    count_done(0);
+    threads::in_order(
+        &tests,
+        |(workload, failure)| testbed.test(workload, failure)?.finish(),
+        |result| {
+            results.push(result);
+            count_done(results.len());
+            match results.as_chunks() {
+                (rows @ [.., row], []) if is_text => {
+                    print_row(&workloads[rows.len() - 1], row, names, locale, out)
+                }
+                _ => Ok(()),
+            }
+        },
+    )?;
+
+    let rows = workloads.iter().zip(results.as_chunks().0);
     let private = PrivateValues::of_run(&stage.scenario, &stage.cluster);
     args.write_report(report(&mut rows.clone(), locale, &private), &assumed, &stage.ways)?;
-    if args.output == Format::Json {
-        let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, &results)));
+    if !is_text {
+        let rows = Value::from_iter(rows.map(|(workload, results)| document(workload, results)));
         return Ok(writeln!(out, "{}", json!({"workloads": rows, "assumed": assumed}))?);
     }
 
-    if !assumed.is_empty() {
-        Page::new(out, locale).assumptions(assumed)?;
-        writeln!(out)?;
-    }
-    let names = workloads.iter().map(|it| name(it).len()).max().unwrap_or(0);
-    let headings = FAILURES.map(|failure| locale.text(&format!("lab-all-{failure}")));
-    let headings = String::from_iter(headings.iter().enumerate().map(|(at, it)| padded(at, it)));
-    out.heading(fit(&locale.text("lab-all-workload"), names, "") + &headings)?;
-
     let mut notes = SortedSet::new();
-    for (workload, results) in rows {
-        write!(out, "{}", fit(&name(workload), names, ""))?;
-        for (column, result) in results.iter().enumerate() {
-            let Sentence { meaning, text } = cell(result, locale);
-            out.paint(meaning, padded(column, &text))?;
-        }
-        writeln!(out)?;
-        for result in &results {
-            match result {
-                Ok(account) => {
-                    if account.unreached.is_some() {
-                        notes.insert(locale.text("lab-all-unmeasured"));
-                    }
-                }
-                Err(error) => _ = notes.insert(format!("{}: {error}", name(workload))),
+    for ((workload, _), result) in tests.iter().zip(&results) {
+        match result {
+            Ok(account) if account.unreached.is_some() => {
+                _ = notes.insert(locale.text("lab-all-unmeasured"))
             }
+            Ok(_) => {}
+            Err(error) => _ = notes.insert(format!("{}: {error}", name(workload))),
         }
     }
 
@@ -94,6 +102,40 @@ pub(super) fn print(
     )?)
 }
 
+/// `names` is the width of the first column.
+fn print_head(
+    assumed: Vec<String>,
+    names: usize,
+    locale: &Locale,
+    out: &mut Console<'_>,
+) -> io::Result<()> {
+    if !assumed.is_empty() {
+        Page::new(out, locale).assumptions(assumed)?;
+        writeln!(out)?;
+    }
+    let headings = FAILURES.map(|failure| locale.text(&format!("lab-all-{failure}")));
+    let headings = String::from_iter(headings.iter().enumerate().map(|(at, it)| padded(at, it)));
+    out.heading(fit(&locale.text("lab-all-workload"), names, "") + &headings)?;
+    out.flush()
+}
+
+fn print_row(
+    workload: &ObjectKey,
+    results: &[Tried; 4],
+    names: usize,
+    locale: &Locale,
+    out: &mut Console<'_>,
+) -> io::Result<()> {
+    write!(out, "{}", fit(&name(workload), names, ""))?;
+    for (column, result) in results.iter().enumerate() {
+        let Sentence { meaning, text } = cell(result, locale);
+        out.paint(meaning, padded(column, &text))?;
+    }
+    writeln!(out)?;
+    // The row must be out before ctrl-c, also in a pipe.
+    out.flush()
+}
+
 /// A cell with the gap before it. A line does not end in blanks.
 fn padded(column: usize, text: &str) -> String {
     let least = if column + 1 == FAILURES.len() { 0 } else { CELL_COLUMNS };
@@ -101,7 +143,7 @@ fn padded(column: usize, text: &str) -> String {
 }
 
 fn report<'l>(
-    rows: &mut dyn Iterator<Item = (&ObjectKey, [Tried; 4])>,
+    rows: &mut dyn Iterator<Item = (&ObjectKey, &[Tried; 4])>,
     locale: &'l Locale,
     private: &'l PrivateValues,
 ) -> report_file::Page<'l> {

@@ -121,10 +121,16 @@ fn draw_class(ui: &Ui<'_>, area: Rect, buffer: &mut Buffer, hits: &mut HitAreas)
 }
 
 fn draw_loading(ui: &Ui<'_>, percent: u64, buffer: &mut Buffer) {
-    let line = ui.locale.with("attempt-loading", &[("percent", percent.into())]);
-    let column = ui.area.width.saturating_sub(text::width(&line) as u16) / 2;
-    let middle = (column, ui.area.height / 2);
-    text::put_at(buffer, ui.area, middle, &line, ui.theme.style(Meaning::Accent));
+    let mut lines =
+        vec![(ui.locale.with("attempt-loading", &[("percent", percent.into())]), Meaning::Accent)];
+    lines.extend(
+        ui.offers_fresh_start().then(|| (ui.locale.text("attempt-fresh-start"), Meaning::Text)),
+    );
+
+    for (row, (line, meaning)) in (ui.area.height / 2..).step_by(2).zip(lines) {
+        let column = ui.area.width.saturating_sub(text::width(&line) as u16) / 2;
+        text::put_at(buffer, ui.area, (column, row), &line, ui.theme.style(meaning));
+    }
 }
 
 fn draw_app(ui: &Ui<'_>, buffer: &mut Buffer, hits: &mut HitAreas) -> Option<Position> {

@@ -128,13 +128,21 @@ impl Tui {
 
     /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where
     /// that differs from typing only in speed and in the editor's indentation.
-    pub fn on_burst(&mut self, app: &mut App, mut events: Vec<Event>) {
+    ///
+    /// Once it `is_late`, repeats of a command's key are dropped, since a held key would pile up.
+    pub fn on_burst(&mut self, app: &mut App, mut events: Vec<Event>, is_late: &dyn Fn() -> bool) {
         events.retain(|event| *event != Event::Ignored);
         let mut rest = events.as_slice();
 
         // Each event may bring another screen to the front.
         while let Some(event) = burst::take_event(&mut rest, burst::pasted_keys(app)) {
+            let is_command = matches!(&event, Event::Key(key) if is_key_of_command(app, key));
+            let repeats =
+                if is_command { rest.iter().take_while(|next| **next == event).count() } else { 0 };
             self.on(app, event);
+            if repeats > 0 && is_late() {
+                rest = &rest[repeats..];
+            }
         }
     }
 
@@ -246,6 +254,15 @@ impl Tui {
     pub(crate) fn ui<'a>(&'a self, app: &'a App) -> Ui<'a> {
         Ui { app, theme: self.theme, area: self.area, memory: &self.memory }
     }
+}
+
+/// Text, enter and moves are not: each of them has to arrive.
+fn is_key_of_command(app: &App, key: &KeyEvent) -> bool {
+    let entry = Layer::of(&app.context()).entry(Chord::of(key));
+    key.code != KeyCode::Enter
+        && entry.is_some_and(|entry| {
+            !entry.command.is_move() && !matches!(entry.command, Command::Key(_))
+        })
 }
 
 /// Whether a key with alt is one of the app's own, or there is a line for bash to edit with it.

@@ -54,7 +54,16 @@ impl TerminalApp {
 
     /// For events that have arrived together, which may be a paste.
     pub fn on_burst(&mut self, events: impl IntoIterator<Item = impl Into<Event>>) {
-        self.tui.on_burst(&mut self.app, events.into_iter().map(Into::into).collect());
+        self.on_burst_until(events, &|| false);
+    }
+
+    /// Once it `is_late`, a held key counts only once.
+    pub fn on_burst_until(
+        &mut self,
+        events: impl IntoIterator<Item = impl Into<Event>>,
+        is_late: &dyn Fn() -> bool,
+    ) {
+        self.tui.on_burst(&mut self.app, events.into_iter().map(Into::into).collect(), is_late);
     }
 
     /// Advances the session with wall time.

@@ -17,6 +17,9 @@ use crate::symbols::Meaning;
 /// An action that is over needs no more replays, but that shows only when it is measured.
 const MEASURING_INTERVAL: SimDuration = SimDuration::from_secs(10);
 
+/// The lab takes about a second to replay this much.
+const LONG_ATTEMPT: SimDuration = SimDuration::from_secs(600);
+
 pub struct Loading {
     replay: Replay,
     lab: Lab,
@@ -58,6 +61,16 @@ impl Loading {
         self.replay.percent()
     }
 
+    /// The lesson to start over with, if that is worth offering instead of the wait.
+    #[must_use]
+    pub fn fresh_start(&self) -> Option<&Arc<Scenario>> {
+        let session = self.replay.session();
+        let is_long = self.replay.rest().1.since(session.arrived_at()) >= LONG_ATTEMPT;
+        self.current.as_ref().filter(|_| {
+            is_long && self.opening == Opening::Continued && session.lesson().is_sandbox()
+        })
+    }
+
     /// Replays a slice; returns whether there is more.
     pub fn advance(&mut self) -> bool {
         if self.opening == Opening::New || coverage(self.replay.session()) == Coverage::Actions {
@@ -66,7 +79,9 @@ impl Loading {
 
         // Whoever has left a sandbox broken needs its history and its repairs again, and
         // whoever opens a link has come for its result.
-        self.replay.advance_watched(&mut |session| {
+        self.replay.advance_watched(&mut |replay| {
+            let (session, (inputs, end)) = (replay.session(), replay.rest());
+            self.lab.live.expect_quiet(inputs, end);
             self.lab.follow(session);
             if session.present().since(self.measured_at) >= MEASURING_INTERVAL {
                 self.measured_at = session.present();

@@ -73,6 +73,9 @@ impl App {
         self.is_dirty = true;
         // During a replay, esc and any ctrl key cancel it, and all other input is dropped.
         if self.loading.is_some() {
+            if key.modifiers.ctrl && key.code == KeyCode::Char('r') {
+                self.start_over_instead_of_loading();
+            }
             if key.code == KeyCode::Esc || key.modifiers.ctrl {
                 self.cancel_loading();
             }

@@ -258,6 +258,21 @@ impl App {
         }
     }
 
+    /// Takes the offer to start over instead of waiting for a long replay, if there is one.
+    pub fn start_over_instead_of_loading(&mut self) {
+        let Some(scenario) = self.loading.as_ref().and_then(Loading::fresh_start).cloned() else {
+            return;
+        };
+        self.cancel_loading();
+        self.begin(scenario);
+        self.follow_session();
+    }
+
+    #[must_use]
+    pub fn offers_fresh_start(&self) -> bool {
+        self.loading.as_ref().and_then(Loading::fresh_start).is_some()
+    }
+
     pub fn cancel_loading(&mut self) {
         if self.loading.take().is_some() {
             self.attempts.cancel_replay();

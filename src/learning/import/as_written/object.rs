@@ -57,10 +57,11 @@ pub fn is_for_kubectl(bytes: &[u8]) -> bool {
     }
 
     let words = content.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty());
-    let words = Vec::from_iter(words);
+    let mut pairs = words.clone().zip(words.skip(1));
+
     let has_field = |name| content.lines().any(|line| line.trim_start().starts_with(name));
-    words.windows(2).any(|pair| pair[0] == "kind" && kind_named(pair[1]).is_some())
-        || has_field("apiVersion") && has_field("metadata")
+    has_field("apiVersion") && has_field("metadata")
+        || pairs.any(|(key, value)| key == "kind" && kind_named(value).is_some())
 }
 
 fn is_meant_as_object(document: &Value) -> bool {

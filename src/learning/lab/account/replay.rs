@@ -36,6 +36,8 @@ struct Fork {
     watched_until: SimTime,
     /// The repairs of earlier failures, in order.
     inputs: Vec<Entry<Input>>,
+    /// Otherwise it needs no checkpoints, which a long timeline would have hundreds of.
+    takes_inputs: bool,
     /// Oldest first. The first is the beginning.
     checkpoints: Vec<Arc<State>>,
 }
@@ -56,8 +58,8 @@ pub(super) struct Original<'r> {
 }
 
 impl Replay {
-    /// `recorder` has seen nothing of the act.
-    pub(crate) fn new(player: Player, recorder: Recorder) -> Self {
+    /// `recorder` has seen nothing of the act. Only one that `takes_inputs` may get [`Self::submit`].
+    pub(crate) fn new(player: Player, recorder: Recorder, takes_inputs: bool) -> Self {
         let from = player.cluster().now();
         let state = State { player, recorder, inputs_submitted: 0, has_been_calm: false };
         let fork = Fork {
@@ -65,6 +67,7 @@ impl Replay {
             wanted_until: SimTime::ZERO,
             watched_until: SimTime::ZERO,
             inputs: Vec::new(),
+            takes_inputs,
             checkpoints: Vec::new(),
         };
         Self { from, is_in_background: false, trusts_calm: false, fork: Arc::new(Mutex::new(fork)) }
@@ -72,7 +75,7 @@ impl Replay {
 
     /// For the live cluster, whose screen must not wait for it.
     pub(crate) fn in_background(player: Player, recorder: Recorder) -> Self {
-        Self { is_in_background: true, ..Self::new(player, recorder) }
+        Self { is_in_background: true, ..Self::new(player, recorder, true) }
     }
 
     /// For the first act: once the cluster is calm without it, all that follows is its doing.
@@ -217,7 +220,9 @@ impl Fork {
     fn advance(&mut self, from: SimTime, steps: u64) {
         let last_step = self.state.player.cluster().steps().saturating_add(steps);
         while self.is_behind() && self.state.player.cluster().steps() < last_step {
-            self.keep_checkpoint();
+            if self.takes_inputs {
+                self.keep_checkpoint();
+            }
 
             let State { player, recorder, inputs_submitted, has_been_calm } = &mut self.state;
             let end = player.cluster().now() + recorder.interval(from);

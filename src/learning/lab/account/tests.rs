@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use super::ending::Inquiry;
 use super::{Account, Act, Ending, HarmKind, Measure, Unmeasured};
 use crate::recording::{
-    Client, Count, Fact, LaneId, Loss, Phase, PodState, Recording, Replicas, Requests, State,
-    Subject, Who,
+    Client, Count, Fact, LaneId, Loss, Phase, PodState, Recording, Replicas, Requests, SharedLog,
+    State, Subject, Who,
 };
 use crate::verdict::judge;
 
@@ -87,7 +87,7 @@ impl Day {
     /// A client sends ten requests a second, and from each time on it loses so many of them.
     fn losing(mut self, rates: &[(u64, u64)]) -> Self {
         let lane = self.0.lane_from(Subject::Client(0), None, SERVED);
-        let (mut counts, mut requests) = (Vec::new(), Requests::default());
+        let (mut counts, mut requests) = (SharedLog::default(), Requests::default());
         for second in 0..END {
             let lost = rates.iter().rfind(|(from, _)| *from <= second).map_or(0, |(_, lost)| *lost);
             let state = if lost == 0 {
@@ -109,7 +109,7 @@ impl Day {
             patience,
             counts,
             assumed_losses: Vec::new(),
-            durations: Vec::new(),
+            durations: SharedLog::default(),
         });
         self
     }

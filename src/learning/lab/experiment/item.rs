@@ -91,6 +91,7 @@ enum State {
 
 /// What an entry reads and writes at one observation.
 pub(crate) struct Stage<'a> {
+    pub(super) has_user: bool,
     pub(super) spec: &'a ScenarioSpec,
     pub(super) schedule: &'a Schedule,
     pub(super) lesson: Option<&'a Lesson>,
@@ -291,7 +292,7 @@ impl Item {
             false => Company::EarlierActs,
         };
         let fork = if self.only_looks() { None } else { stage.schedule.fork_without(index) };
-        let replay = fork.map(|player| Replay::new(player, stage.recorder.clone()));
+        let replay = fork.map(|player| Replay::new(player, stage.recorder.clone(), stage.has_user));
 
         let mut act = Act {
             replay,

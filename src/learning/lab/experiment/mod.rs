@@ -61,6 +61,8 @@ pub struct Programme {
     is_frozen: bool,
     /// Whether a goal was left to a person. The author cannot know what follows from their solution.
     pub is_handed_over: bool,
+    /// Whether somebody may act on the cluster beside the timeline.
+    pub(crate) has_user: bool,
     reviewed_at: SimTime,
     last_step: u64,
     is_over: bool,
@@ -164,6 +166,7 @@ impl Programme {
             paused_for: SimDuration::ZERO,
             is_frozen: false,
             is_handed_over: false,
+            has_user: false,
             reviewed_at: cluster.now(),
             last_step: cluster.steps() + STEPS_MAX,
             is_over: false,
@@ -412,8 +415,9 @@ impl Programme {
 
     pub(crate) fn stage<'a>(&'a mut self, played: &Played<'a>) -> Stage<'a> {
         let Played { schedule, cluster, lesson } = *played;
-        let Self { recorder, acts, started_at, model, scenario, .. } = self;
+        let Self { recorder, acts, started_at, model, scenario, has_user, .. } = self;
         Stage {
+            has_user: *has_user,
             spec: scenario.spec(),
             schedule,
             lesson,

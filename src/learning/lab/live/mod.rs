@@ -41,6 +41,7 @@ pub use steps::{Step, StepKind};
 /// A cluster with more Pods or nodes is recorded only from the first action, and is never replayed.
 const SMALL_MAX: usize = 300;
 const SNAPSHOTS_MAX: usize = 32;
+const WHOLE_SNAPSHOTS_MAX: usize = 2;
 const SNAPSHOT_INTERVAL: SimDuration = SimDuration::from_secs(15);
 /// After a rewind, so much is replayed at most in order to record it exactly.
 const EXACT_REPLAY_MAX: SimDuration = SimDuration::from_secs(60);
@@ -75,6 +76,8 @@ pub struct LiveRun {
     waited_at: Option<(usize, u64, SimTime)>,
     /// Kept for as long as the session moves on without stopping for observations.
     past: Option<Past>,
+    /// The user does nothing before this instant.
+    quiet_until: SimTime,
     reviews: review::Queue,
 }
 
@@ -198,12 +201,28 @@ impl LiveRun {
         observer.keep_copy(&View::of(session));
     }
 
+    /// Whether the next [`Self::follow`] goes back, so that a review which is under way is of no use.
+    #[must_use]
+    pub fn is_rewound(&self, session: &Session) -> bool {
+        self.branch != Branch::of(session)
+    }
+
+    /// For a replay, which knows the next input. Until then, nothing has to be kept ready for an action,
+    /// and only [`Self::review`] brings the figures up to date.
+    pub fn expect_quiet<'a>(
+        &mut self,
+        mut inputs: impl Iterator<Item = (SimTime, &'a Input)>,
+        end: SimTime,
+    ) {
+        self.quiet_until = inputs.find(|(_, input)| may_act(input)).map_or(end, |(at, _)| at);
+    }
+
     /// Call this whenever the session has changed.
     pub fn follow(&mut self, session: &Session, coverage: Coverage) {
         if session.is_in_the_past() || session.scenario().has_hosts() {
             return;
         }
-        let is_rewound = self.branch != Branch::of(session);
+        let is_rewound = self.is_rewound(session);
         if is_rewound {
             self.rewind(session);
         }
@@ -221,7 +240,16 @@ impl LiveRun {
         let Some(observed_at) = self.recording().map(|recording| recording.until) else { return };
         let is_short = session.present().since(observed_at) <= EXACT_REPLAY_MAX;
         self.catch_up(session, is_rewound && is_short && is_small(session.cluster()));
+        if self.next_observation().is_none_or(|next| next >= self.quiet_until) {
+            self.review(session);
+        }
+    }
 
+    /// Works the figures out again, if anything has been observed since.
+    pub fn review(&mut self, session: &Session) {
+        if session.is_in_the_past() {
+            return;
+        }
         if let Some(observer) = self.observer.as_mut().filter(|observer| observer.is_unreviewed) {
             self.reviews.start(observer, session.cluster());
         }
@@ -354,7 +382,11 @@ impl LiveRun {
         if observer.has_input(view) || observer.observed_at().since(kept_at) >= SNAPSHOT_INTERVAL {
             self.keep_snapshot();
         }
-        self.observer.iter_mut().for_each(|observer| observer.observe(view));
+        // In a replay of the session's own past, its journal has the next input.
+        let later = &view.session.journal().entries()[view.entries.len()..];
+        let known = later.iter().find(|entry| may_act(&entry.input)).map(|entry| entry.at);
+        let quiet_until = known.unwrap_or(self.quiet_until.max(view.session.present()));
+        self.observer.iter_mut().for_each(|observer| observer.observe(view, quiet_until));
     }
 
     fn keep_snapshot(&mut self) {
@@ -369,6 +401,8 @@ impl LiveRun {
             self.snapshots.remove((1..SNAPSHOTS_MAX / 2).min_by_key(gap).unwrap_or(1));
         }
         self.snapshots.push(observer.clone());
+        // An undo seldom goes back further, and a copy of the cluster takes megabytes.
+        self.snapshots.iter_mut().rev().skip(WHOLE_SNAPSHOTS_MAX).for_each(Observer::drop_copies);
     }
 
     fn rewind(&mut self, session: &Session) {
@@ -379,6 +413,7 @@ impl LiveRun {
 
         self.observer.iter_mut().for_each(|observer| observer.is_unreviewed = true);
         (self.branch, self.past, self.waited_at) = (Branch::of(session), None, None);
+        self.quiet_until = SimTime::ZERO;
         self.reviews = self.reviews.renewed();
     }
 }

@@ -70,6 +70,7 @@ impl Observer {
             false => Programme::without_timeline(lesson, cluster),
         };
         programme.scenario = Arc::clone(session.scenario());
+        programme.has_user = true;
         let timeline = match has_timeline {
             false => Timeline::Ignored,
             true if programme.is_over() => Timeline::Ended(Arc::new(programme.clone())),
@@ -141,6 +142,10 @@ impl Observer {
         self.copy = Some(Arc::new(Player::continuing(view.lesson, view.cluster)));
     }
 
+    pub(super) fn drop_copies(&mut self) {
+        (self.copy, self.before_input) = (None, None);
+    }
+
     pub(super) fn repairable(&self) -> Vec<&Arc<Plan>> {
         let recording = self.programme.recording();
         let mut actions = Vec::from_iter(
@@ -150,13 +155,15 @@ impl Observer {
         actions.into_iter().filter_map(Action::broken).collect()
     }
 
-    pub(super) fn observe(&mut self, view: &View<'_>) {
+    /// No input that may act comes before `quiet_until`.
+    pub(super) fn observe(&mut self, view: &View<'_>, quiet_until: SimTime) {
         let cluster = view.cluster;
         let played = Played::in_lesson(view.lesson, cluster);
-        if self.has_input(view) {
+        let has_input = self.has_input(view);
+        if has_input {
             let recorder = is_small(cluster).then(|| self.programme.recorder.clone());
-            self.before_input =
-                self.copy.clone().map(|player| Arc::new(Before { player, recorder }));
+            let player = self.copy.clone().or_else(|| self.copy_from_past(view));
+            self.before_input = player.map(|player| Arc::new(Before { player, recorder }));
         }
         for step in self.new_steps(view) {
             self.begin(step, view);
@@ -179,9 +186,24 @@ impl Observer {
         self.last_entry = view.entries.last().cloned();
         self.is_unreviewed = true;
         self.copy = None;
-        if is_small(cluster) {
+        // A command that is running may start a script, as `fault NAME` does.
+        let is_acting = self.actions.last().is_some_and(|action| {
+            action.item.is_preparing()
+                || !action.item.is_final() && self.programme.acts[action.act].done_at.is_none()
+        });
+        if is_small(cluster)
+            && (is_acting || has_input || self.programme.next_observation() >= quiet_until)
+        {
             self.keep_copy(view);
         }
+    }
+
+    /// The cluster at the last observation, where no input was expected or an old snapshot has let it go.
+    fn copy_from_past(&self, view: &View<'_>) -> Option<Arc<Player>> {
+        let is_before_inputs = view.entries.get(self.entries_seen)?.at > self.observed_at();
+        let past = (is_before_inputs && is_small(view.cluster))
+            .then(|| Past::at(view.session, self.observed_at()))?;
+        Some(Arc::new(Player::continuing(past.lesson(), past.cluster())))
     }
 
     fn new_steps(&mut self, view: &View<'_>) -> Vec<Step> {

@@ -8,7 +8,7 @@ use podlab_network::{Load, Outcome};
 
 use super::latency::Stopwatch;
 use crate::recording::{
-    AssumedLosses, Client, Count, Fact, Loss, Recording, Requests, State, Subject,
+    AssumedLosses, Client, Count, Fact, Loss, Recording, Requests, SharedLog, State, Subject,
 };
 
 /// A client counts as served once it has lost no request for this long.
@@ -75,9 +75,9 @@ impl Clients {
                 lane,
                 service: spec.route.as_ref().map(|route| route.service.clone()),
                 patience,
-                counts: Vec::new(),
+                counts: SharedLog::default(),
                 assumed_losses: Vec::new(),
-                durations: Vec::new(),
+                durations: SharedLog::default(),
             });
             let stale = stale_timeouts(load, now);
             let first = counters(load, stale);

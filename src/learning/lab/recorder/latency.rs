@@ -110,7 +110,7 @@ impl Stopwatch {
         });
         let slow = Vec::from_iter(open.filter(|open| open.millis >= usual * 2 + MARGIN_MILLIS));
         let client = &mut recording.clients[self.client];
-        client.durations.extend(&slow);
+        client.durations.extend(slow.iter().copied());
 
         let own_lane = client.lane;
         let is_told = recording[own_lane].last().state.is_unwell()

@@ -5,6 +5,7 @@
 mod fact;
 mod quotation;
 mod secrets;
+mod shared_log;
 mod state;
 mod telling;
 
@@ -17,6 +18,7 @@ use podlab_model::{Kind, ObjectKey};
 pub use fact::{Fact, TEXTS, Tone};
 pub(crate) use quotation::{in_one_line, quotation, shortened};
 pub use secrets::Secrets;
+pub(crate) use shared_log::SharedLog;
 pub use state::{Ailment, Loss, Machine, Phase, PodState, Replicas, State};
 pub use telling::{Repeats, Told, Who, tell};
 
@@ -124,11 +126,11 @@ pub struct Client {
     /// For how long it waits for an answer, with all its retries.
     pub(crate) patience: SimDuration,
     /// Its own counters, from zero at the beginning. A request counts when it ends.
-    pub(crate) counts: Vec<Count>,
+    pub(crate) counts: SharedLog<Count>,
     /// The requests that failed only through an assumed call. `counts` has them as lost.
     pub(crate) assumed_losses: Vec<AssumedLosses>,
     /// In the order of time.
-    pub(crate) durations: Vec<Durations>,
+    pub(crate) durations: SharedLog<Durations>,
 }
 
 /// Requests that have taken equally long to get a good answer, or to be given up.
@@ -335,9 +337,9 @@ impl Client {
     /// The 99th percentile in milliseconds. `None` if every request has failed at once.
     #[must_use]
     pub fn latency_in(&self, period: Period) -> Option<u64> {
-        let later = &self.durations[self.durations.partition_point(|it| it.at < period.from)..];
+        let (_, later) = self.durations.split(|it| it.at < period.from);
         let mut counts: SortedMap<u64, u64> = SortedMap::new();
-        for durations in later.iter().take_while(|it| it.at < period.to) {
+        for durations in later.take_while(|it| it.at < period.to) {
             *counts.entry(durations.millis).or_default() += durations.count;
         }
         percentile(&counts, 99)
@@ -351,16 +353,15 @@ impl Client {
     }
 
     pub(crate) fn requests_before(&self, at: SimTime) -> Requests {
-        let earlier = &self.counts[..self.counts.partition_point(|count| count.at < at)];
-        earlier.last().map_or_else(Requests::default, |count| count.requests)
+        let (last, _) = self.counts.split(|count| count.at < at);
+        last.map_or_else(Requests::default, |count| count.requests)
     }
 
     /// Between two counts, the losses are taken to be evenly spread.
     pub(crate) fn lost_among_first(&self, sent: u64) -> u64 {
-        let (earlier, later) =
-            self.counts.split_at(self.counts.partition_point(|count| count.requests.sent <= sent));
-        let last = earlier.last().map_or_else(Requests::default, |count| count.requests);
-        let Some(Count { requests: next, .. }) = later.first() else { return last.lost };
+        let (last, mut later) = self.counts.split(|count| count.requests.sent <= sent);
+        let last = last.map_or_else(Requests::default, |count| count.requests);
+        let Some(Count { requests: next, .. }) = later.next() else { return last.lost };
         last.lost + (next.lost - last.lost) * (sent - last.sent) / (next.sent - last.sent)
     }
 }

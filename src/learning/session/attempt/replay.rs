@@ -209,15 +209,12 @@ impl Replay {
         session.submit(input);
     }
 
-    /// Like [`Replay::advance`], but shows the session to `look` before and after each line. That
+    /// Like [`Replay::advance`], but shows itself to `look` before and after each line. That
     /// returns how soon it wants to look again.
-    pub fn advance_watched(
-        &mut self,
-        look: &mut dyn FnMut(&Session) -> Option<SimDuration>,
-    ) -> bool {
+    pub fn advance_watched(&mut self, look: &mut dyn FnMut(&Self) -> Option<SimDuration>) -> bool {
         let until = self.session.elapsed() + SLICE;
         loop {
-            let (wanted, now) = (look(&self.session), self.session.elapsed());
+            let (wanted, now) = (look(self), self.session.elapsed());
             let Some(next) = self.entries.front().map(|entry| entry.at) else { return false };
 
             if let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= now) {
@@ -231,6 +228,15 @@ impl Replay {
                 return true;
             }
         }
+    }
+
+    /// The inputs that are still to come, and the instant of the attempt's end.
+    pub fn rest(&self) -> (impl Iterator<Item = (SimTime, &Input)>, SimTime) {
+        let inputs = self
+            .entries
+            .iter()
+            .filter_map(|entry| Some((self.instant(entry.at), entry.input.as_ref()?)));
+        (inputs, self.instant(self.duration))
     }
 
     /// What the attempt has recorded, if that is more than its replay has reached so far.

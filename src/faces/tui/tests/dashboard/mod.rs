@@ -8,6 +8,7 @@ mod history;
 mod inspector;
 mod judge;
 mod keys;
+mod long_session;
 mod menu;
 mod playback;
 mod saving;

@@ -151,6 +151,10 @@ impl Lab {
     pub fn follow(&mut self, session: &Session) {
         let coverage = coverage(session);
         self.shows_timeline = coverage == Coverage::Timeline;
+        // It shares its replays with what follows, which would have to wait for their locks.
+        if self.live.is_rewound(session) && !session.is_in_the_past() {
+            self.review = None;
+        }
         self.live.follow(session, coverage);
     }
 
@@ -567,10 +571,16 @@ impl Lab {
     /// Brings every figure up to the present, for a front end that has no frames to wait between.
     pub fn finish_measuring(&mut self, session: &Session) {
         self.follow(session);
+        self.live.review(session);
         while self.live.has_review() {
-            if self.review() {
-                self.follow(session);
+            // Waiting for a thread would take a core as well.
+            if let Some(mut review) = self.live.take_review() {
+                while !review.advance(u64::MAX) {}
+                self.live.adopt(review);
+            } else if !self.review() {
+                continue;
             }
+            self.live.review(session);
         }
     }
 

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use podlab_lab::production::{self, FAILURES, Test, Weakness};
-use podlab_lab::{Account, Comparison, LabError};
+use podlab_lab::production::{self, FAILURES, Test, Testbed, Weakness};
+use podlab_lab::{Account, Comparison, Harm, HarmKind, LabError};
 use podlab_model::ObjectKey;
+use podlab_scenario::Text;
 use podlab_scenario::failure::Plan;
-use podlab_scenario::{Scenario, Text};
-use podlab_session::{Cluster, Session};
+use podlab_session::Session;
 
 use super::SIGNALS_PER_FRAME;
 use crate::background::{self, Task, Work};
@@ -16,6 +16,8 @@ pub struct Survival {
     /// How many actions the history had when it began.
     actions: usize,
     pub rows: Vec<Row>,
+    /// Otherwise all failures are tested before any fix.
+    pub is_row_by_row: bool,
     /// Each with the index of its row.
     running: Vec<(usize, Task<Job>)>,
 }
@@ -41,12 +43,7 @@ pub enum Fix {
 }
 
 enum Job {
-    Planned {
-        scenario: Arc<Scenario>,
-        cluster: Arc<Cluster>,
-        workload: ObjectKey,
-        failure: &'static str,
-    },
+    Planned { testbed: Arc<Testbed>, workload: ObjectKey, failure: &'static str },
     Failure(Box<Test>),
     Tested(Box<(Test, Account)>),
     Refused(LabError),
@@ -56,10 +53,8 @@ enum Job {
 impl Work for Job {
     fn advance(&mut self) -> bool {
         match self {
-            Self::Planned { scenario, cluster, workload, failure } => {
-                let name = format!("{}/{workload}", workload.namespace);
-                let visited = production::with_visitors(cluster, Some(&name), None);
-                *self = match Test::new(scenario, cluster, &visited, workload, failure, None) {
+            Self::Planned { testbed, workload, failure } => {
+                *self = match testbed.test(workload, failure) {
                     Ok(test) => Self::Failure(Box::new(test)),
                     Err(error) => Self::Refused(error),
                 };
@@ -89,8 +84,7 @@ impl Work for Job {
 
 impl Survival {
     pub(crate) fn new(session: &Session, actions: usize) -> Self {
-        let (scenario, cluster) =
-            (Arc::clone(session.scenario()), Arc::new(session.cluster().clone()));
+        let testbed = Arc::new(Testbed::new(session.scenario(), session.cluster(), None));
         let row = |workload: &ObjectKey, failure| Row {
             workload: workload.clone(),
             failure,
@@ -98,18 +92,17 @@ impl Survival {
             weakness: None,
             fix: Fix::Needless,
             job: Some(Job::Planned {
-                scenario: Arc::clone(&scenario),
-                cluster: Arc::clone(&cluster),
+                testbed: Arc::clone(&testbed),
                 workload: workload.clone(),
                 failure,
             }),
         };
-        let workloads = production::workloads(&cluster);
+        let workloads = production::workloads(session.cluster());
         let rows = workloads
             .iter()
             .flat_map(|workload| FAILURES.map(|failure| row(workload, failure)))
             .collect();
-        Self { actions, rows, running: Vec::new() }
+        Self { actions, rows, is_row_by_row: false, running: Vec::new() }
     }
 
     /// Whether the user has done something since it began.
@@ -122,12 +115,14 @@ impl Survival {
         self.running.is_empty() && self.rows.iter().all(|row| row.job.is_none())
     }
 
-    /// Starts the next jobs, failures before fixes, and collects those that have ended. Returns whether
+    /// Starts the next jobs, and collects those that have ended. Returns whether
     /// a result has arrived.
     pub(crate) fn work(&mut self) -> bool {
         while self.running.len() < background::lanes() {
             let waiting = self.rows.iter_mut().enumerate().filter(|(_, row)| row.job.is_some());
-            let Some((index, row)) = waiting.min_by_key(|(_, row)| row.result.is_some()) else {
+            let Some((index, row)) =
+                waiting.min_by_key(|(_, row)| row.result.is_some() && !self.is_row_by_row)
+            else {
                 break;
             };
             self.running.extend(row.job.take().map(|job| (index, Task::start(job))));
@@ -147,7 +142,12 @@ impl Row {
             Job::Tested(tested) => {
                 let (test, account) = *tested;
                 self.weakness = Weakness::of(&test.plan, &account);
-                if production::own_damage(&account).next().is_some() {
+                // Fixes are ranked without the requests that fail only through an assumed call.
+                let is_certain = |harm: &Harm| {
+                    !matches!(harm.kind, HarmKind::RequestsLost { .. })
+                        || account.outcome.certainly_lost() > 0
+                };
+                if production::own_damage(&account).any(is_certain) {
                     self.fix = Fix::Testing;
                     self.job = Some(Job::Fixes(
                         Arc::clone(&test.plan),
