@@ -256,7 +256,7 @@ impl Tui {
     }
 }
 
-/// Text, enter and moves are not: each of them has to arrive.
+/// Whether repeats of this key may be dropped. Text, enter and cursor moves always have to arrive.
 fn is_key_of_command(app: &App, key: &KeyEvent) -> bool {
     let entry = Layer::of(&app.context()).entry(Chord::of(key));
     key.code != KeyCode::Enter

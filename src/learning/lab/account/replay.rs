@@ -36,7 +36,7 @@ struct Fork {
     watched_until: SimTime,
     /// The repairs of earlier failures, in order.
     inputs: Vec<Entry<Input>>,
-    /// Otherwise it needs no checkpoints, which a long timeline would have hundreds of.
+    /// Whether a later input may make it go back. Only then does it keep checkpoints.
     takes_inputs: bool,
     /// Oldest first. The first is the beginning.
     checkpoints: Vec<Arc<State>>,

@@ -151,7 +151,7 @@ impl Lab {
     pub fn follow(&mut self, session: &Session) {
         let coverage = coverage(session);
         self.shows_timeline = coverage == Coverage::Timeline;
-        // It shares its replays with what follows, which would have to wait for their locks.
+        // A rewind makes the running review useless, and its thread would keep the replays locked.
         if self.live.is_rewound(session) && !session.is_in_the_past() {
             self.review = None;
         }

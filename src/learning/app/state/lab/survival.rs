@@ -16,7 +16,7 @@ pub struct Survival {
     /// How many actions the history had when it began.
     actions: usize,
     pub rows: Vec<Row>,
-    /// Otherwise all failures are tested before any fix.
+    /// Whether a row's fixes are tested before the next failure. By default, all failures come first.
     pub is_row_by_row: bool,
     /// Each with the index of its row.
     running: Vec<(usize, Task<Job>)>,
