@@ -32,7 +32,7 @@
         exec create-secret "$name" '"ca": "none", "'${cert:-cert}'": "none", "'${key:-key}'": "none"'
 
 - name: quay.io/argoproj/argocd
-  about: Creates the password of Argo CD's Redis; its servers are stand-ins.
+  about: Creates the password of Argo CD's Redis; its servers are placeholders.
   tags: [latest]
   versions: ["v2.0-14.0-21", "v3.0-5.0-20"]
   standIn: true

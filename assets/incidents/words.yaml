@@ -37,7 +37,7 @@ counts:
 - {en: Two things are wrong., zh-Hant: 有兩個地方出錯。, zh-Hans: 有两个地方出错。}
 - {en: Three things are wrong., zh-Hant: 有三個地方出錯。, zh-Hans: 有三个地方出错。}
 ownApplication:
-  en: This is your own application. Stand-ins run in place of the images that podlab does not know.
+  en: This is your own application. Placeholders run in place of the images that podlab does not know.
   zh-Hant: 這是你自己的應用程式。podlab 不認識的映像檔由替身程式代為執行。
   zh-Hans: 这是你自己的应用程序。podlab 不认识的镜像由替身程序代为运行。
 serviceFails:

@@ -42,7 +42,7 @@ const KUBECONFIGS: [&str; 3] = [
 pub enum Profile {
     /// Killercoda's kubeadm clusters. The learner is root on `controlplane`, which is untainted if
     /// there is no worker; the workers are `node01`, `node02` and so on. It has Calico, CoreDNS,
-    /// kube-proxy as Pods, the default StorageClass `local-path`, and stand-ins for unknown images.
+    /// kube-proxy as Pods, the default StorageClass `local-path`, and placeholders for unknown images.
     Killercoda,
 }
 

@@ -52,7 +52,7 @@ pub struct ClusterSpec {
     /// A room of racks with more worker nodes. With `nodes: []` they are the only ones.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hall: Option<HallSpec>,
-    /// Whether an image that the catalogue does not know runs as a stand-in, which listens on the
+    /// Whether an image that the catalogue does not know runs as a placeholder, which listens on the
     /// declared ports and answers probes. Otherwise its pull fails.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stand_in_images: bool,

@@ -228,7 +228,7 @@ impl Peer {
         self.expires_at = self.expires_at.min(now + SimDuration::from_secs(1));
         let host = &self.callee.host;
         let mut response =
-            HttpResponse::text(503, format!("podlab stand-in: the call to {host} has failed\n"));
+            HttpResponse::text(503, format!("podlab placeholder: the call to {host} has failed\n"));
         if call == Call::FailedIfAssumed {
             response.headers.push((ASSUMED_CALL_HEADER.to_owned(), host.to_string()));
         }

@@ -48,7 +48,7 @@ pub struct ImageSpec {
     pub architecture: Option<String>,
     /// The user name and password required to pull the image; none when absent.
     pub credentials: Option<Login>,
-    /// Whether a stand-in runs in place of a container's command that the image does not have.
+    /// Whether a placeholder runs in place of a container's command that the image does not have.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stand_in: bool,
     /// `USER`

@@ -18,7 +18,7 @@ const LIBRARY: &str = "docker.io/library/";
 const LONGER_OFFICIAL_NAMES: [&str; 4] =
     ["mongo-express", "nats-streaming", "php-zendserver", "phpmyadmin"];
 /// The admission rules of a stand-in. There is no such file, so as a webhook it admits everything.
-pub const RULES: &str = "/etc/stand-in/rules.yaml";
+pub const RULES: &str = "/etc/placeholder/rules.yaml";
 /// Parts of names that say that an image is meant not to exist.
 const FAILING_WORDS: [&str; 8] =
     ["invalid", "nonexist", "notexist", "doesntexist", "nosuch", "notfound", "wrongtag", "badtag"];
@@ -28,7 +28,7 @@ const RESERVED_DOMAINS: [&str; 7] =
 /// busy project.
 pub(super) const FUTURE_RELEASES: u32 = 9;
 /// The name in the description of every unknown image.
-pub(super) const UNKNOWN: &str = "podlab's stand-in";
+pub(super) const UNKNOWN: &str = "podlab's placeholder";
 /// The user of an unknown image, if that must not be root.
 pub const NON_ROOT: u32 = 65_532;
 /// With one of these alone, a real program prints something and exits.
@@ -36,9 +36,9 @@ const QUESTIONS: [&str; 7] = ["--version", "-version", "-v", "-V", "--help", "-h
 /// How many characters of a command a note quotes.
 const SHOWN_MAX: usize = 60;
 /// The path of a stand-in's program.
-pub const PROGRAM: &str = "/stand-in";
+pub const PROGRAM: &str = "/placeholder";
 /// The path of a stand-in that was told of no port.
-const ANY_PORT: &str = "/stand-in/any-port";
+const ANY_PORT: &str = "/placeholder/any-port";
 
 /// Compressed bytes; typical of a service written in Go.
 const SIZE: u64 = 20_000_000;
@@ -176,7 +176,7 @@ fn conduct(expected: &Expectations, ports: &str) -> String {
 pub(crate) fn note_on_image(image: &str, expected: &Expectations) -> String {
     let does = conduct(expected, "the declared ports");
     format!(
-        "the image \"{image}\" is not in the catalogue. A stand-in runs instead of its command: it {does}. Describe the image under spec.images of a scenario (docs/reference/images.md)."
+        "the image \"{image}\" is not in the catalogue. A placeholder runs instead of its command: it {does}. Describe the image under spec.images of a scenario (docs/reference/images.md)."
     )
 }
 
@@ -186,7 +186,7 @@ pub(crate) fn note_on_command(argv: &[String], expected: &Expectations) -> Strin
     let ports: Vec<String> = ports.iter().map(u16::to_string).collect();
     let does = conduct(expected, &format!("port {}", ports.join(" and ")));
     let what = if argv == [PROGRAM] { "the base's command".to_owned() } else { shown(argv) };
-    format!("{what} cannot run here. A stand-in runs in its place: it {does}.")
+    format!("{what} cannot run here. A placeholder runs in its place: it {does}.")
 }
 
 fn remark(note: &str) -> LogSpec {
@@ -259,7 +259,7 @@ pub fn listener(image: &str, port: u16) -> ListenSpec {
         ..RouteSpec::default()
     };
     let others = RouteSpec {
-        body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
+        body: format!("podlab placeholder for {image} in ${{hostname}}\n"),
         ..RouteSpec::default()
     };
 

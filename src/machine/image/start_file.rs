@@ -11,7 +11,7 @@ const ENDINGS: [&str; 8] = ["cjs", "jar", "js", "mjs", "php", "py", "rb", "sh"];
 const OTHER_SOURCES: [&str; 8] =
     ["-c", "-classpath", "-cp", "-e", "-m", "-r", "--import", "--require"];
 /// The path of an [`absent`] program begins with this, and goes on with that of the file.
-const ABSENT: &str = "/stand-in/absent";
+const ABSENT: &str = "/placeholder/absent";
 
 /// As it is written in the command.
 #[must_use]

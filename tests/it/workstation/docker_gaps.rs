@@ -33,15 +33,15 @@ CMD ["npm", "start"]"#;
     podlab: "npm ci" cannot run here, and is skipped.
     podlab: mv may have failed only for what podlab leaves out, so the build goes on.
     podlab: HEALTHCHECK is never run here. Kubernetes ignores it too, and has probes.
-    podlab: this image lacks what podlab cannot build, so a real build may still fail. A stand-in runs i
+    podlab: this image lacks what podlab cannot build, so a real build may still fail. A placeholder runs i
     pod/app created
     pod/app condition met
     1200
     eu
-    podlab stand-in for registry.lab.example/app:1 in app
+    podlab placeholder for registry.lab.example/app:1 in app
     wget: can't connect to remote host (127.0.0.1): Connection refused
     command terminated with exit code 1
-    podlab: "npm start" cannot run here. A stand-in runs in its place: it listens on port 3000, answers probes and ends on SIGTERM.
+    podlab: "npm start" cannot run here. A placeholder runs in its place: it listens on port 3000, answers probes and ends on SIGTERM.
     "#);
 }
 
@@ -57,11 +57,11 @@ ENTRYPOINT ["/shop"]"#;
         docker run -d --name shop -p 8080:9000 $image > /dev/null; curl -s localhost:8080 | cut -c-19
         docker stop shop; docker wait shop"#;
     assert_snapshot!(built(dockerfile, script), @r#"
-    podlab: rust:1.85 is not in the catalogue, so a stand-in takes its place.
+    podlab: rust:1.85 is not in the catalogue, so a placeholder takes its place.
     podlab: "cargo build --release" cannot run here, and is skipped.
     podlab: /target/release/shop is skipped: only a real build would have it.
-    podlab: this image lacks what podlab cannot build, so a real build may still fail. A stand-in runs i
-    podlab stand-in for
+    podlab: this image lacks what podlab cannot build, so a real build may still fail. A placeholder runs i
+    podlab placeholder for
     shop
     0
     "#);
@@ -78,8 +78,8 @@ COPY --from=build /dist /usr/share/nginx/html"#;
     assert_snapshot!(built(dockerfile, script), @r#"
     podlab: "yarn build" cannot run here, and is skipped.
     podlab: /dist is skipped: only a real build would have it.
-    podlab: this image lacks what podlab cannot build, so a real build may still fail. A stand-in runs i
-    podlab stand-in for the pages that a real build would have made
+    podlab: this image lacks what podlab cannot build, so a real build may still fail. A placeholder runs i
+    podlab placeholder for the pages that a real build would have made
     "#);
 }
 
@@ -98,16 +98,16 @@ fn a_start_script_skips_its_preparations_and_only_exec_passes_the_signal_on() {
     assert_snapshot!(run(script), @r#"
     python manage.py migrate && gunicorn shop: 137
     podlab: "python manage.py migrate" cannot run here, and is skipped.
-    podlab: "gunicorn shop" cannot run here. A stand-in runs in its place: it answer
+    podlab: "gunicorn shop" cannot run here. A placeholder runs in its place: it answer
     flask db upgrade; exec gunicorn shop: 0
     podlab: "flask db upgrade" cannot run here, and is skipped.
-    podlab: "gunicorn shop" cannot run here. A stand-in runs in its place: it answer
+    podlab: "gunicorn shop" cannot run here. A placeholder runs in its place: it answer
     . /venv/bin/activate; exec gunicorn shop: 0
     /bin/sh: 1: .: cannot open /venv/bin/activate: No such file
     podlab: "/bin/sh -c . /venv/bin/activate; exec gunicorn shop" cannot run here. A
     while true; do gunicorn shop; done: 137
     podlab: "gunicorn shop" cannot run here, and is skipped.
-    podlab: "gunicorn shop" cannot run here. A stand-in runs in its place: it answer
+    podlab: "gunicorn shop" cannot run here. A placeholder runs in its place: it answer
     "#);
 }
 

@@ -358,7 +358,7 @@ fn python_serves_on_the_port_that_its_script_names() {
     hello from line
     hello from file
     3
-    podlab: this script is not modelled. A stand-in answers every request on port 9000 with 200.
+    podlab: this script is not modelled. A placeholder answers every request on port 9000 with 200.
     "#);
 }
 

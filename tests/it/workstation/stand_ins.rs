@@ -42,7 +42,7 @@ fn a_stand_in_runs_a_shell_command_and_takes_the_place_of_what_it_lacks() {
     serves Running
     leaving
     starting
-    podlab stand-in for acme/shop:1 in serves
+    podlab placeholder for acme/shop:1 in serves
     podlab: shop-cli cannot run here, although the real image may have it.
     command terminated with exit code 127
     [exit 127]
@@ -60,7 +60,7 @@ fn a_stand_in_answers_on_the_port_of_its_service_unless_it_declares_another() {
     pod/declared created
     service/any exposed
     service/declared exposed
-    podlab stand-in for acme/shop:1 in any
+    podlab placeholder for acme/shop:1 in any
     [exit 7]
     ");
 }

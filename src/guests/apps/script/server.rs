@@ -39,7 +39,7 @@ pub(super) fn start_module(ctx: &mut GuestContext<'_, '_>) -> Started {
 
 pub(super) fn start_stand_in(port: u16, ctx: &mut GuestContext<'_, '_>) -> Started {
     let note = format!(
-        "this script is not modelled. A stand-in answers every request on port {port} with 200."
+        "this script is not modelled. A placeholder answers every request on port {port} with 200."
     );
     ctx.note_not_modelled(&note);
     ctx.eprintln(&format!("podlab: {note}"));

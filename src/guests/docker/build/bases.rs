@@ -72,7 +72,7 @@ impl Build {
     pub(super) fn fetch(&mut self, call: &mut Call<'_>, name: &str, label: &str) -> StepResult<()> {
         if let Some(base) = self.stand_in_base(call, name) {
             self.progress.begin(call, &format!("{label}FROM {}", parse(name)?));
-            let note = format!("{name} is not in the catalogue, so a stand-in takes its place.");
+            let note = format!("{name} is not in the catalogue, so a placeholder takes its place.");
             self.progress.note(call, &note);
             self.progress.done(call);
             self.bases.insert(name.to_owned(), base);

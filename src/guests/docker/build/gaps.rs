@@ -23,7 +23,7 @@ const OUTPUT_FOLDERS: [&str; 4] = ["build", "dist", "publish", "target"];
 const SYSTEM_FOLDERS: [&str; 5] = ["/etc/", "/lib", "/opt/java", "/usr/lib", "/usr/share/"];
 /// Bases that run whatever is copied into them, in a language that podlab does not read.
 const APPLICATION_SERVERS: [&str; 2] = ["php", "tomcat"];
-const PAGE: &str = "podlab stand-in for the pages that a real build would have made\n";
+const PAGE: &str = "podlab placeholder for the pages that a real build would have made\n";
 
 /// What one source of a `COPY` brings.
 pub(super) struct Taken {
@@ -150,7 +150,7 @@ impl Build {
         if image.is_incomplete {
             call.eprintln(
                 "podlab: this image lacks what podlab cannot build, so a real build may still fail. \
-                 A stand-in runs in place of a program that is missing, as the Dockerfile starts it.",
+                 A placeholder runs in place of a program that is missing, as the Dockerfile starts it.",
             );
         }
     }

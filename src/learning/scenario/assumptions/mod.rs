@@ -32,7 +32,7 @@ pub(crate) use surroundings::{quota_manifest, spread_dns, spread_ingress};
 const START_TIME: SimDuration = SimDuration::from_secs(2);
 const START_TIME_MAX: SimDuration = SimDuration::from_secs(600);
 
-/// How the stand-ins of one workload behave.
+/// How the placeholders of one workload behave.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Correction {

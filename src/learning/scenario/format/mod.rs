@@ -161,7 +161,7 @@ pub struct ScenarioSpec {
     /// its last entry, and longer while Kubernetes is waiting for something.
     #[serde(default)]
     pub duration: Option<Duration>,
-    /// Corrects what a scenario assumes of the workloads for which stand-ins run, by `NAME` or
+    /// Corrects what a scenario assumes of the workloads for which placeholders run, by `NAME` or
     /// `NAMESPACE/NAME`.
     #[serde(default)]
     pub workloads: BTreeMap<String, Correction>,

@@ -93,7 +93,7 @@ impl Kernel<'_> {
             let is_early = exec.timeout.is_some()
                 && container.init.is_some_and(|it| self.is_stand_in_starting(it));
             let check = if is_early {
-                stand_in::failing("the stand-in has not started yet.", 1)
+                stand_in::failing("the placeholder has not started yet.", 1)
             } else {
                 stand_in::skipping(None)
             };

@@ -39,7 +39,7 @@ fn a_stand_in_answers_a_post_and_only_a_near_miss_fails_to_pull() {
     lastest      Pending
     qa           Running
     staging      Running
-    podlab stand-in for acme/shop:qa in qa
+    podlab placeholder for acme/shop:qa in qa
     ");
 }
 

@@ -25,7 +25,7 @@ fn a_stand_in_writes_to_its_claim_and_answers_itself() {
     podlab: "shop-export" cannot run here, and is skipped.
     0 /data/a
     pod/any created
-    podlab stand-in for acme/shop:1 in any
+    podlab placeholder for acme/shop:1 in any
     "#);
 }
 
