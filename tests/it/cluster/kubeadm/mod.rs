@@ -9,6 +9,7 @@ mod upgrades;
 use insta::assert_snapshot;
 
 use podlab_cluster::{Cluster, ClusterSpec, NodePool, Setup};
+use podlab_explain::diagnosis::{Subject, diagnose};
 
 use crate::harness::{boot, booted_with, slow};
 use crate::workstation::sh;
@@ -74,6 +75,17 @@ fn a_failed_init_is_reset_and_run_again() {
         ssh master-1 'kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail 1; modprobe br_netfilter; sleep 35'
         ssh master-1 'kubectl logs -n kube-flannel -l app=flannel -c kube-flannel --tail 1; kubectl get pods -A'";
     assert_snapshot!(transcript(&mut machines(1, Setup::Bare), script));
+}
+
+#[slow]
+#[test]
+fn why_blames_swap_for_a_failed_init_and_not_the_missing_network_plugin() {
+    let mut cluster = machines(1, Setup::Bare);
+    let output = sh(&mut cluster, "ssh master-1 kubeadm init --ignore-preflight-errors=all");
+    assert!(output.contains("wait-control-plane"), "{output}");
+
+    let diagnosis = diagnose(&cluster, &Subject::Machine("master-1".into()));
+    assert_eq!(diagnosis.cause().finding.id, "kubelet-swap");
 }
 
 #[slow]

@@ -47,7 +47,8 @@ pub(super) fn problem(cluster: &Cluster, name: &str) -> Option<Verdict> {
         .or_else(|| power(cluster, name))
         .or_else(|| link::partition(cluster, name))
         .or_else(|| service::runtime_problem(cluster, host?))
-        .or_else(|| plugin::problem(cluster, host?))
+        // No plugin can be installed or repaired without a kubelet.
+        .or_else(|| plugin::problem(cluster, host.filter(|host| kubelet::is_running(host))?))
         .or_else(|| hall::impairment(cluster, name))
         .or_else(|| link::impairment(cluster, name))
         .or_else(|| pressure::problem(cluster, host?))
