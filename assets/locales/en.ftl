@@ -2287,7 +2287,7 @@ doubt-surroundings = Your cluster may behave differently.
 doubt-internet = podlab has no internet access.
 doubt-blank = { $value } has to be filled in first.
 doubt-operator = It needs { $need }, which an operator would create for { $maker }.
-doubt-call = podlab assumes this call because { $setting } names { $address }.
+doubt-call = podlab assumes this call because { $setting } names { $host }.
 doubt-guess = This is a guess: { $about ->
         [existence] podlab does not query registries, so { $image } may exist
         [memory] podlab only estimates the memory that { $image } needs

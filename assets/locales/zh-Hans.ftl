@@ -2124,7 +2124,7 @@ doubt-surroundings = 你的集群可能表现不同。
 doubt-internet = podlab 无法访问互联网。
 doubt-blank = 需要先填写 { $value }。
 doubt-operator = 它需要 { $need }，这应由 Operator 为 { $maker } 创建。
-doubt-call = podlab 假设有这个调用，因为 { $setting } 写着 { $address }。
+doubt-call = podlab 假设有这个调用，因为 { $setting } 写着 { $host }。
 doubt-guess = 这是猜测：{ $about ->
         [existence] podlab 不查询镜像仓库，{ $image } 可能存在
         [memory] podlab 只是估计 { $image } 需要多少内存

@@ -2124,7 +2124,7 @@ doubt-surroundings = 你的叢集可能表現不同。
 doubt-internet = podlab 無法連上網際網路。
 doubt-blank = 需要先填寫 { $value }。
 doubt-operator = 它需要 { $need }，這應由 Operator 為 { $maker } 建立。
-doubt-call = podlab 假設有這個呼叫，因為 { $setting } 寫著 { $address }。
+doubt-call = podlab 假設有這個呼叫，因為 { $setting } 寫著 { $host }。
 doubt-guess = 這是推測：{ $about ->
         [existence] podlab 不會查詢 registry，{ $image } 可能存在
         [memory] podlab 只是估計 { $image } 需要多少記憶體

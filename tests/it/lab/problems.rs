@@ -175,6 +175,13 @@ fn a_database_starts_on_the_default_disk_and_a_cloud_class_shows_why_it_would_no
 }
 
 #[test]
+fn a_setting_without_a_port_is_not_said_to_have_one() {
+    let (_, report) = json_of(&SHOP.replace("cache:6379", "cash"), "run");
+    let problems = report["problems"].to_string();
+    assert!(problems.contains("cash") && !problems.contains("cash:"), "{problems}");
+}
+
+#[test]
 fn a_tag_that_podlab_cannot_know_is_no_error() {
     let pod = "{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: p, image: 'prom/prometheus:latest'}]}}";
     assert_eq!(in_run(pod), List::new());

@@ -57,12 +57,10 @@ pub fn doubt(locale: &Locale, doubt: &Doubt) -> String {
             locale.sentence("doubt-guess", &[("image", image), ("about", aspect_name(*about))])
         }
         Doubt::Call(call) => {
-            let callee = &call.callee;
-            let (setting, address) = (
-                callee.setting.as_deref().unwrap_or_default(),
-                format!("{}:{}", callee.host, callee.port),
-            );
-            locale.sentence("doubt-call", &[("setting", setting), ("address", &address)])
+            // The port is left out, because the setting may not have one.
+            let (setting, host) =
+                (call.callee.setting.as_deref().unwrap_or_default(), &*call.callee.host);
+            locale.sentence("doubt-call", &[("setting", setting), ("host", host)])
         }
         Doubt::Operator { need, maker } => {
             locale.sentence("doubt-operator", &[("need", &need.to_string()), ("maker", maker)])
