@@ -90,7 +90,7 @@ fn teachers_buttons(app: &App) -> Vec<Button> {
     let wanted = match app.class.as_ref().and_then(ClassLink::teacher) {
         Some(teacher) if teacher.watched().is_some() || app.active.is_some() => IN_CLUSTER,
         Some(teacher) if !teacher.marked.is_empty() => FOR_MARKED,
-        Some(teacher) if teacher.shows_list() && teacher.has_class_ended() => AFTER_THE_END,
+        Some(teacher) if teacher.shows_list() && teacher.client.has_class_ended() => AFTER_THE_END,
         Some(teacher) if teacher.shows_list() => FOR_EVERYBODY,
         _ => return Vec::new(),
     };

@@ -113,6 +113,8 @@ pub enum Need {
     Stuck,
     Working,
     Away,
+    /// The class has ended first.
+    Unfinished,
     Finished,
 }
 
@@ -549,8 +551,13 @@ impl TeacherClient {
     }
 
     #[must_use]
+    pub fn has_class_ended(&self) -> bool {
+        self.class.now >= self.class.ends_at
+    }
+
+    #[must_use]
     pub fn seconds_without_progress(&self, seat: &SeatRow) -> u64 {
-        self.class.now.saturating_sub(seat.progress_at)
+        self.class.now.min(self.class.ends_at).saturating_sub(seat.progress_at)
     }
 
     fn is_away(&self, seat: &SeatRow) -> bool {
@@ -585,7 +592,9 @@ impl TeacherClient {
     }
 
     fn need(&self, seat: &SeatRow, stuck_seconds: u64) -> Need {
-        if seat.hand_since.is_some() {
+        if self.has_class_ended() {
+            if seat.is_finished { Need::Finished } else { Need::Unfinished }
+        } else if seat.hand_since.is_some() {
             Need::HandUp
         } else if seat.is_finished {
             Need::Finished

@@ -75,6 +75,7 @@ fn the_teacher_reopens_a_class_and_the_seats_send_their_work_again() {
     let ada = room.join("Ada");
     room.does(TEACHER, "ctrl-o end enter enter", "The class has ended");
     room.does(ada, "", "The class has ended");
+    room.does(TEACHER, "", "Ada +not finished");
 
     room.teacher_chooses("Reopen the class", "1 h more");
     room.does(TEACHER, "enter", "Keys act on everybody");

@@ -58,6 +58,7 @@ impl<'t> Situation<'t> {
             Need::Stuck => ("class-need-stuck", Meaning::Warning),
             Need::Working => ("class-need-working", Meaning::Text),
             Need::Away => ("class-need-away", Meaning::Muted),
+            Need::Unfinished => ("class-need-unfinished", Meaning::Muted),
             Need::Finished => ("class-need-finished", Meaning::Good),
         };
         Remark { text: locale.text(id), meaning }
@@ -124,7 +125,7 @@ impl<'t> Situation<'t> {
         let client = &self.teacher.client;
         let clock = |seconds| minutes_and_seconds(SimDuration::from_secs(seconds));
         match client.seconds_left_at(self.id) {
-            _ if self.seat.is_finished => String::new(),
+            _ if self.seat.is_finished || self.need == Need::Unfinished => String::new(),
             Some(seconds) => locale.with("exam-time-left", &[("time", clock(seconds).into())]),
             None if self.need == Need::Away => String::new(),
             None => clock(client.seconds_without_progress(self.seat)),

@@ -54,10 +54,6 @@ impl Teacher {
         !self.client.lessons.is_empty() && (self.watched().is_none() || is_damaged)
     }
 
-    pub fn has_class_ended(&self) -> bool {
-        self.client.class.now >= self.client.class.ends_at
-    }
-
     pub fn is_guest(&self, seat: &SeatRow) -> bool {
         let enrolled = self.client.enrolled();
         !enrolled.is_empty() && !enrolled.contains_key(&seat.secret)
@@ -259,7 +255,7 @@ impl Teacher {
             Some(_) if self.has_taken_over() => ("class-taken", Meaning::Warning),
             Some(_) if is_on_own_copy => ("class-own-copy", Meaning::Busy),
             Some(_) => ("class-live", Meaning::Accent),
-            None if self.has_class_ended() => ("class-ended", Meaning::Warning),
+            None if self.client.has_class_ended() => ("class-ended", Meaning::Warning),
             None if self.is_presenting() && !class.is_paused => {
                 ("class-presenting", Meaning::Accent)
             }

@@ -302,7 +302,7 @@ fn extension_or_merge(teacher: &Teacher, locale: &Locale) -> Option<(&'static st
     let class = &teacher.client.class;
     let (id, menu) = match teacher.target_rows()[..] {
         _ if teacher.marked.is_empty() => {
-            let id = if teacher.has_class_ended() { "class-reopen" } else { "class-extend" };
+            let id = if teacher.client.has_class_ended() { "class-reopen" } else { "class-extend" };
             (id, extensions(locale.text(id), class.ends_at.saturating_sub(class.now), locale))
         }
         [guest] if teacher.is_guest(guest) => ("class-merge", people(guest, teacher, locale)),

@@ -278,6 +278,9 @@ fn group(
     DeskGroup {
         place: Vec::from_iter(place).join(" · "),
         reason: match common {
+            Common::Work { .. } if first.need == Need::Unfinished => {
+                context.text("class-group-unfinished")
+            }
             Common::Work { .. } => {
                 first.reason(locale).unwrap_or_else(|| context.text("class-group-working"))
             }
