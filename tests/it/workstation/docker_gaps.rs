@@ -10,7 +10,7 @@ fn built(dockerfile: &str, script: &str) -> String {
     run(&format!(
         "mkdir app; cd app; touch package.json; cat > Dockerfile <<'END'\n{dockerfile}\nEND
         image=registry.lab.example/app:1
-        docker build --push -t $image . 2>&1 | grep -o 'podlab: .*\\|^ERROR.*' | cut -c-100
+        docker build --push -t $image . 2>&1 | grep -o 'podlab: .*\\|^ERROR.*' | cut -c-103
         {script}"
     ))
 }
@@ -54,7 +54,7 @@ COPY --link --from=build /target/release/shop /shop
 STOPSIGNAL SIGUSR1
 ENTRYPOINT ["/shop"]"#;
     let script = r#"
-        docker run -d --name shop -p 8080:9000 $image > /dev/null; curl -s localhost:8080 | cut -c-19
+        docker run -d --name shop -p 8080:9000 $image > /dev/null; curl -s localhost:8080 | cut -c-22
         docker stop shop; docker wait shop"#;
     assert_snapshot!(built(dockerfile, script), @r#"
     podlab: rust:1.85 is not in the catalogue, so a placeholder takes its place.
@@ -89,7 +89,7 @@ fn a_start_script_skips_its_preparations_and_only_exec_passes_the_signal_on() {
         try() {
             image=$(printf 'FROM python:3.13-slim\nRUN pip install x\nCMD %s' "$1" | docker build -q - 2> /dev/null)
             id=$(docker run -d $image); docker stop -t 1 $id > /dev/null
-            echo "$1: $(docker wait $id)"; docker logs $id 2>&1 | cut -c-80
+            echo "$1: $(docker wait $id)"; docker logs $id 2>&1 | cut -c-83
         }
         try 'python manage.py migrate && gunicorn shop'
         try 'flask db upgrade; exec gunicorn shop'
@@ -104,7 +104,7 @@ fn a_start_script_skips_its_preparations_and_only_exec_passes_the_signal_on() {
     podlab: "gunicorn shop" cannot run here. A placeholder runs in its place: it answer
     . /venv/bin/activate; exec gunicorn shop: 0
     /bin/sh: 1: .: cannot open /venv/bin/activate: No such file
-    podlab: "/bin/sh -c . /venv/bin/activate; exec gunicorn shop" cannot run here. A
+    podlab: "/bin/sh -c . /venv/bin/activate; exec gunicorn shop" cannot run here. A pl
     while true; do gunicorn shop; done: 137
     podlab: "gunicorn shop" cannot run here, and is skipped.
     podlab: "gunicorn shop" cannot run here. A placeholder runs in its place: it answer
